@@ -34,6 +34,7 @@ var layers = []string{
 	"scenario demo demo/golden kafkaapi",
 	"internal/play/playground",
 	"internal/play/run",
+	"internal/play/step internal/play/kafka",
 	"internal/play/client",
 	"internal/play/sim",
 	"internal/repair",
@@ -45,6 +46,7 @@ var layers = []string{
 	"internal/view/model internal/play/control",
 	"internal/play/syntax",
 	"internal/event internal/play/assignor internal/play/isolation",
+	"internal/server/member",
 	"internal/server/controller",
 	"internal/server/meta",
 	"internal/server/txn",
@@ -221,15 +223,24 @@ func TestEnginePackagesImportOnlyWhatIsBelowThem(t *testing.T) {
 	}
 }
 
+// simulation lists the packages that simulate a cluster and its clients.
+const simulation = "internal/play/sim internal/play/client internal/play/step internal/play/kafka"
+
 // ruledOut lists imports that the design forbids, whatever the order of the layers. All are folders
 // of engine/, with "/" at the end all below them.
 var ruledOut = []struct{ from, to, why string }{
-	{"internal/view/ internal/event",
-		"internal/play/sim internal/play/client internal/play/run internal/server/broker",
+	{"internal/play/step internal/play/kafka", "internal/play/step internal/play/kafka",
+		"the modes are separate: move what both need to play/client or play/sim"},
+	{"internal/play/sim internal/play/client internal/play/step",
+		"internal/server/controller internal/server/member",
+		"only Kafka mode has a controller: put this in play/kafka"},
+	{"internal/server/member", "internal/server/broker internal/event partition vfs",
+		"it is a state machine: take an input, and return an Action for the driver"},
+	{"internal/view/ internal/event", simulation + " internal/play/run internal/server/broker",
 		"a view knows only events: put what it needs in one"},
-	{"internal/play/sim internal/play/client internal/server/", "internal/view/ internal/play/syntax",
+	{simulation + " internal/server/", "internal/view/ internal/play/syntax",
 		"what acts knows no view and no script: emit an event"},
-	{"internal/event internal/view/model internal/play/sim internal/play/client", "internal/text/",
+	{simulation + " internal/event internal/view/model", "internal/text/",
 		"it builds no text: leave that to the transcript or the story"},
 	{"internal/server/", "inspect", "the broker needs no tool: pass a function in its Config"},
 }

@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )
@@ -81,7 +81,7 @@ func Append(cut int64, truncate bool) (*Appended, error) {
 }
 
 // write appends the batch: by a request or, if the broker refuses that, straight to the file.
-func (a *Appended) write(c *sim.Cluster) error {
+func (a *Appended) write(c *step.Cluster) error {
 	node, p := c.Leader(), c.Leader().Log()
 	a.LogEnd, a.Torn = p.LogEnd(), p.TornBytes()
 	if a.Truncate {
@@ -90,7 +90,7 @@ func (a *Appended) write(c *sim.Cluster) error {
 		}
 	}
 	_, a.New.Pos = p.ActiveFile()
-	sender := client.PoolOf(c).NewProducer("", partition.AcksLeader, false)
+	sender := c.NewProducer("", partition.AcksLeader, false)
 	r, err := sender.SendBatch(sender.Adopt(next), sender.Acks, sim.Faults{})
 	if err != nil {
 		return err

@@ -19,6 +19,7 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/segment"
 )
 
@@ -64,8 +65,8 @@ func check(field, text string, n, least int64) error {
 }
 
 // start starts a broker whose log consists of these bytes.
-func start(b []byte) (*sim.Cluster, error) {
-	c := sim.New(sim.Config{NowMs: sim.StartMs, IgnoreSyncs: true}) // it never crashes
+func start(b []byte) (*step.Cluster, error) {
+	c := step.New(sim.Config{NowMs: sim.StartMs, IgnoreSyncs: true}) // it never crashes
 	if err := c.Leader().Damage(0, b); err != nil {
 		return nil, err
 	}

@@ -2,8 +2,8 @@ package demo
 
 import (
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
@@ -13,7 +13,7 @@ import (
 type dedup struct {
 	*env
 	node   *sim.Replica
-	client *client.Producer
+	client *step.Producer
 	first  int64 // base offset of the batch whose ack is lost
 
 	batches map[batch.Producer]sim.Outgoing // a retry is the same slice, by which the story knows it

@@ -9,7 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
-
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/trace"
@@ -171,7 +171,7 @@ func newEnv(o Options) *env {
 
 // start starts a broker on a directory below the root, "" for the root itself. segmentBytes 0 is
 // Kafka's default.
-func (e *env) start(sub string, segmentBytes int64) *sim.Cluster {
+func (e *env) start(sub string, segmentBytes int64) *step.Cluster {
 	settings := meta.Defaults(meta.Scenario)
 	settings.SegmentBytes = cmp.Or(segmentBytes, settings.SegmentBytes)
 	c, follow := e.story.newCluster(sim.Config{NowMs: e.o.NowMs, FS: e.fs, Trace: e.rec,

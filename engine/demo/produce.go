@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/wire"
@@ -123,7 +123,7 @@ func headerSection(e *env) *Section {
 
 // lengthSection sends two frames whose length is wrong, each on a connection of its own,
 // and tells why the broker left it.
-func lengthSection(c *sim.Cluster) *Section {
+func lengthSection(c *step.Cluster) *Section {
 	const tooLong, announced, actual = wire.MaxFrameBytes + 1, 8, 3
 	s := newSection("length-check", "ตรวจความยาวก่อนจอง memory")
 	s.say("too-long", "frame ที่อ้างว่ายาว {size} byte ถูกปฏิเสธ · {error}",
@@ -136,14 +136,14 @@ func lengthSection(c *sim.Cluster) *Section {
 
 // leftConnection sends a length and some bytes behind it, and gives the kind of error with
 // which the broker left the connection.
-func leftConnection(c *sim.Cluster, size int32, actual int) string {
+func leftConnection(c *step.Cluster, size int32, actual int) string {
 	data := append(binary.BigEndian.AppendUint32(nil, uint32(size)), make([]byte, actual)...)
 	kind := wire.KindName(c.SendBytes(data))
 	claim(kind != "", "a frame with a wrong length is refused")
 	return kind
 }
 
-func offsetsSection(e *env, c *client.Producer, node *sim.Replica) *Section {
+func offsetsSection(e *env, c *step.Producer, node *sim.Replica) *Section {
 	s := newSection("offsets", "broker เป็นคนแจก offset · หนึ่งคำตอบต่อหนึ่ง batch")
 	s.say("acks", "acks ที่ใช้ในหัวข้อนี้ = {acks}", e.o.Acks)
 	t := &table{columns: []column{
@@ -185,7 +185,7 @@ func (e *env) keep(sent []byte, a answer, p *partition.Partition) {
 	e.bytes.Stored = stored
 }
 
-func acksSection(e *env, c *client.Producer, node *sim.Replica) *Section {
+func acksSection(e *env, c *step.Producer, node *sim.Replica) *Section {
 	s := newSection("acks", "acks เปลี่ยนเวลาที่ตอบ ไม่เคยเปลี่ยนสิ่งที่เขียน")
 	t := &table{columns: []column{
 		{head: "  acks", width: 6},

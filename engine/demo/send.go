@@ -5,8 +5,8 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
@@ -45,8 +45,8 @@ func request(correlationID int32, acks int16, records []byte) *wire.BatchRequest
 }
 
 // newClient returns a producer as the demos' events and frames show it.
-func newClient(c *sim.Cluster) *client.Producer {
-	p := client.PoolOf(c).NewProducer("", partition.AcksLeader, false)
+func newClient(c *step.Cluster) *step.Producer {
+	p := c.NewProducer("", partition.AcksLeader, false)
 	p.NextCorrelationID = firstCorrelationID
 	return p
 }
@@ -77,7 +77,7 @@ func (a answer) wrote(records int64) bool {
 }
 
 // send sends one batch, and checks that a response arrives unless acks is 0 or the ack is dropped.
-func (e *env) send(c *client.Producer, n *sim.Replica, acks int16, b sim.Outgoing,
+func (e *env) send(c *step.Producer, n *sim.Replica, acks int16, b sim.Outgoing,
 	f sim.Faults) answer {
 	before := n.Log().LogEnd()
 	r, err := c.SendBatch(b, acks, f)

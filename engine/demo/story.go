@@ -3,6 +3,7 @@ package demo
 import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
@@ -46,7 +47,7 @@ func (e *env) storyJSON() []byte {
 // teller follows one of a demo's clusters at a time. Its Story is nil unless it was asked for.
 type teller struct {
 	*story.Story
-	cluster *sim.Cluster
+	cluster *step.Cluster
 	model   *model.Model // of cluster
 }
 
@@ -76,12 +77,12 @@ func (t *teller) observe(m *model.Model, e event.Event) {
 }
 
 // newCluster returns a cluster, and a function that follows it from then on.
-func (t *teller) newCluster(cfg sim.Config) (_ *sim.Cluster, follow func()) {
+func (t *teller) newCluster(cfg sim.Config) (_ *step.Cluster, follow func()) {
 	m := model.New()
 	if t.Story != nil {
 		cfg.Observe = func(e event.Event) { t.observe(m, e) }
 	}
-	c := sim.New(cfg)
+	c := step.New(cfg)
 	return c, func() {
 		t.pause()
 		t.cluster = c

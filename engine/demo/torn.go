@@ -3,6 +3,7 @@ package demo
 import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
@@ -37,7 +38,7 @@ func TornLog() (log, next []byte, err error) {
 }
 
 // tornSection stops the broker, tears its log, starts it again and cuts the tail.
-func tornSection(e *env, c *sim.Cluster) *Section {
+func tornSection(e *env, c *step.Cluster) *Section {
 	node := c.Leader()
 	file, before := node.Log().ActiveFile()
 	end := node.Log().LogEnd()
@@ -59,7 +60,7 @@ func tornSection(e *env, c *sim.Cluster) *Section {
 }
 
 // cut truncates the tail, tells what was found, and produces one batch more.
-func (s *Section) cut(e *env, c *sim.Cluster, file string) {
+func (s *Section) cut(e *env, c *step.Cluster, file string) {
 	p := c.Leader().Log()
 	r, err := p.TruncateTail()
 	must(err)

@@ -8,8 +8,8 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -24,15 +24,15 @@ const (
 )
 
 // start starts a broker on the disk. sink may be nil.
-func start(disk *crashfs.FS, syncs bool, sink trace.Sink) (*sim.Cluster, error) {
-	c := sim.New(sim.Config{NowMs: sim.StartMs, Disk: disk, IgnoreSyncs: !syncs, Trace: sink,
+func start(disk *crashfs.FS, syncs bool, sink trace.Sink) (*step.Cluster, error) {
+	c := step.New(sim.Config{NowMs: sim.StartMs, Disk: disk, IgnoreSyncs: !syncs, Trace: sink,
 		Demo: broker.Demo{TooFewReplicas: true}})
 	return c, c.Leader().Start()
 }
 
 // send sends a batch of one record, and also returns it as the log would store it.
-func send(c *sim.Cluster, key string, acks int16, f sim.Faults) (*sim.Batch, []byte, error) {
-	p := client.PoolOf(c).NewProducer("", acks, false)
+func send(c *step.Cluster, key string, acks int16, f sim.Faults) (*sim.Batch, []byte, error) {
+	p := c.NewProducer("", acks, false)
 	b, err := p.NextBatch(c.Leader().Partition, []batch.NewRecord{
 		{Timestamp: c.NowMs(), Key: []byte(key), Value: []byte(recordValue)}})
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/partition"
 )
 
@@ -147,7 +148,7 @@ func TestAfterRecoveryTheBatchCanBeSentAgain(t *testing.T) {
 	}
 }
 
-func recovered(t *testing.T, left *crashfs.FS) *sim.Cluster {
+func recovered(t *testing.T, left *crashfs.FS) *step.Cluster {
 	t.Helper()
 	c, err := start(left, true, nil)
 	if err == nil {

@@ -8,8 +8,8 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -22,7 +22,7 @@ const recordValue = `{"item":"khao soi","qty":2,"baht":130,"note":"extra noodles
 type player struct {
 	story  *Story
 	node   *sim.Replica
-	client *client.Producer
+	client *step.Producer
 
 	batches     []batch.Batch // as the producer sends them
 	records     int           // in them
@@ -34,10 +34,10 @@ func newPlayer(s Setup) (*player, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := sim.New(sim.Config{NowMs: sim.StartMs,
+	c := step.New(sim.Config{NowMs: sim.StartMs,
 		Settings: meta.Settings{SegmentBytes: s.SegmentBytes}})
 	t := &player{story: &Story{Setup: s, Steps: steps}, node: c.Leader(),
-		client: client.PoolOf(c).NewProducer("", partition.AcksLeader, s.Idempotent)}
+		client: c.NewProducer("", partition.AcksLeader, s.Idempotent)}
 	return t, t.node.Start()
 }
 

@@ -11,8 +11,8 @@ var groupPropertyMutations = []mutation{
 	inRandomGroups("a partition is handed on before it is revoked",
 		edit{"engine/internal/play/assignor/sticky.go", "if mustWait {", "if mustWait && false {"}),
 	inRandomGroups("a revoked partition is never handed on",
-		edit{"engine/internal/play/client/memberjoin.go",
-			"m.rejoin = event.JoinRevoked", `m.rejoin = ""`}),
+		edit{"engine/internal/play/client/join.go",
+			"m.JoinReason = event.JoinRevoked", `m.JoinReason = ""`}),
 }
 
 func inRandomGroups(name string, e edit) mutation {

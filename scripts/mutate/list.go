@@ -76,7 +76,7 @@ var produceMutations = []mutation{
 	},
 	{
 		name: "client id one byte longer",
-		edits: []edit{{"engine/internal/play/sim/produce.go",
+		edits: []edit{{"engine/internal/play/sim/cluster.go",
 			`"kaen-producer"`,
 			`"kaen-producers"`}},
 		packages: []string{"./engine/demo"},

@@ -2,57 +2,58 @@ package client
 
 import (
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 )
 
-// exchange is a consumer's request to the coordinator, with the fault rules that act on it.
-//
-// Differs from Kafka: a delay holds up the consumer's later requests, and an application that waits
-// for the response. But the outcome is known, and reported, at once.
-type exchange struct {
-	from    *Consumer
-	hits    fault.Hits
-	refusal kerr.Code // unless it is None, the request must not be carried out
+// NetworkException is the outcome of a request whose response does not arrive. No broker of the
+// engine answers with it.
+const NetworkException kerr.Code = 13
+
+// Mode is what a Consumer needs from the code that drives it.
+type Mode interface {
+	// PlanExchange decides what happens to the consumer's next request to the coordinator. api is
+	// Kafka's name for the request.
+	PlanExchange(api string) Exchange
+
+	// ExchangeEnded is called with the outcome that the consumer sees. For a JoinGroup or a SyncGroup
+	// that may be much later, and Member.Receive returns the response then.
+	ExchangeEnded(x Exchange, outcome kerr.Code)
+
+	// PartitionsGivenUp is called when a member has forgotten its positions in some partitions.
+	PartitionsGivenUp(partitions []*meta.Partition)
 }
 
-func (c *Consumer) newExchange(api string) exchange {
-	hits := c.cluster.Intercept(c.actor(), sim.CoordinatorActor, api, c.Group, c.Topic)
-	if hits.Has(fault.DropRequest) {
-		return exchange{c, hits, networkException}
-	}
-	return exchange{c, hits, hits.Code(c.Topic)}
+// Exchange says what happens to one request to the coordinator, and to its response. If only API is
+// set, both are delivered at once.
+type Exchange struct {
+	API               string
+	Request, Response event.Fate
+	Refusal           kerr.Code // unless it is None, this is the outcome, and nothing is carried out
+	DelayMs           int64
+	HasFault          bool // so it is reported even if it is routine
 }
 
-func (x exchange) request(body any) sim.Sent {
-	fate := event.Delivered
-	if x.hits.Has(fault.DropRequest) {
-		fate = event.Dropped
-	}
-	return x.from.cluster.Request(x.from.actor(), sim.CoordinatorActor, nil, fate, body)
+// reportRequest reports the request of an exchange.
+func (c *Consumer) reportRequest(x Exchange, body any) sim.Sent {
+	return c.cluster.Request(c.Actor(), sim.CoordinatorActor, nil, x.Request, body)
 }
 
-// respond sends a response that has this error, and returns the outcome that the consumer sees.
-func (x exchange) respond(send func(event.Fate, any), body any, err kerr.Code) kerr.Code {
-	c := x.from
-	switch {
-	case x.hits.Has(fault.DropRequest):
-	case x.hits.Has(fault.DropResponse):
-		send(event.Dropped, body)
-		err = networkException
-	case c.IsMember && c.Member.Ended(), x.hits.DelayMs() > c.Settings.RequestTimeoutMs:
-		send(event.Unreachable, body)
-		err = networkException
-	default:
-		send(event.Delivered, body)
-	}
-	if l := c.Loop; l != nil {
-		pauseMs := min(x.hits.DelayMs(), c.Settings.RequestTimeoutMs)
-		if err != kerr.None && (len(x.hits) > 0 || !c.IsMember) { // no join will put it right
-			pauseMs += consumerBackoffMs
+// endExchange reports a response that has an error code, by calling respond. It returns the outcome
+// that the consumer sees, which is another one if the response does not arrive.
+func (c *Consumer) endExchange(x Exchange, respond func(event.Fate, any), body any,
+	code kerr.Code) kerr.Code {
+	if x.Request == event.Delivered {
+		fate := x.Response
+		if fate == event.Delivered && c.IsMember && c.Member.Ended() {
+			fate = event.Unreachable
 		}
-		l.coordinatorMs = max(l.coordinatorMs, c.cluster.NowMs()+pauseMs)
+		respond(fate, body)
+		if fate != event.Delivered {
+			code = NetworkException
+		}
 	}
-	return err
+	c.mode.ExchangeEnded(x, code)
+	return code
 }

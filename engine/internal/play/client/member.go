@@ -8,36 +8,29 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// AutoCommitIntervalMs is Kafka's auto.commit.interval.ms.
-const AutoCommitIntervalMs = 5000
-
-// Member is a Consumer in a group. Its fields are what it believes, which may be out of date.
+// Member is a Consumer in a group. Its fields are what it believes, which may be out of date. This
+// file has its heartbeats and the ways in which it ends, and join.go has its part in a rebalance.
 //
 // Source: ConsumerCoordinator and AbstractCoordinator, 4.1.0.
 type Member struct {
 	*Consumer
-
-	ID         string // "" until the coordinator has given it one
+	ID         string // "" until the coordinator has assigned one
 	Generation int32  // -1 for none
 	State      event.MemberState
 	Frozen     bool
 	Owned      []*meta.Partition // in order
+	JoinReason event.JoinReason  // why it has to join, or ""
 
-	rejoin   event.JoinReason // "" unless it has to join
-	prepared bool             // it has given up what it must for that join
-	waits    bool             // until it has handled the response to a JoinGroup or a SyncGroup
-	response func()           // handles it, once it has come
+	isPrepared bool      // see PrepareJoin
+	isWaiting  bool      // it has sent a JoinGroup or a SyncGroup, and has not received the response
+	response   *Response // that has arrived, until Receive
 
-	assignedFor map[string]int // of a leader: the number of partitions of each topic
-
-	nextHeartbeatMs int64 // of a loop
+	// If it is the group's leader: how many partitions of each topic it has assigned.
+	assignedCounts map[string]int
 }
 
-func (p *Pool) newMember(c *Consumer) *Member {
-	m := &Member{Consumer: c, Generation: -1, State: event.Unjoined, rejoin: event.JoinFirst}
-	if p.members = append(p.members, m); p.groups == nil {
-		p.groups = p.cluster.NewTimer(sim.GroupsTurn, p.tick)
-	}
+func startMember(c *Consumer) *Member {
+	m := &Member{Consumer: c, Generation: -1, State: event.Unjoined, JoinReason: event.JoinFirst}
 	m.emit(event.MemberEvent{Kind: event.MemberStarted})
 	return m
 }
@@ -45,64 +38,106 @@ func (p *Pool) newMember(c *Consumer) *Member {
 // Ended reports whether the member has been fenced or closed, or has crashed.
 func (m *Member) Ended() bool { return m.State.Ended() }
 
-func (m *Member) mustRejoin() bool { return m.rejoin != "" && !m.waits && !m.Ended() }
+// InGeneration reports whether the member has finished a join, and has not begun another.
+func (m *Member) InGeneration() bool { return m.State == event.InSync || m.State == event.Stable }
 
-func (m *Member) running() bool { return !m.Frozen && !m.Ended() }
-
-// beats reports whether the member sends heartbeats. One that waits for a response needs none.
-func (m *Member) beats() bool {
-	return !m.Frozen && !m.waits && (m.State == event.InSync || m.State == event.Stable)
-}
-
-func (m *Member) identity() group.Identity {
+// Identity returns what identifies the member in its requests.
+func (m *Member) Identity() group.Identity {
 	return group.Identity{Group: m.Group, MemberID: m.ID, InstanceID: m.InstanceID}
 }
 
-// publish reports what the member believes.
-func (m *Member) publish() {
-	m.cluster.Emit(nil, event.Membership{Member: m.id(), State: m.State, Generation: m.Generation,
-		Owned: sim.PartitionNames(m.Owned), Frozen: m.Frozen,
-		HasRevoked: m.State == event.Stable && m.rejoin == event.JoinRevoked})
+// reportState emits what the member believes.
+func (m *Member) reportState() {
+	m.cluster.Emit(nil, event.Membership{
+		Member:     m.Self(),
+		State:      m.State,
+		Generation: m.Generation,
+		Owned:      sim.PartitionNames(m.Owned),
+		Frozen:     m.Frozen,
+		HasRevoked: m.State == event.Stable && m.JoinReason == event.JoinRevoked,
+	})
 }
 
+// emit reports the member's state, and then what has happened to it.
 func (m *Member) emit(e event.MemberEvent) {
-	m.publish()
-	e.Member = m.id()
+	m.reportState()
+	e.Member = m.Self()
 	m.cluster.Spend(sim.MemberOperations)
 	m.cluster.Emit(nil, e)
 }
 
-// Freeze stops the member's process, or lets it continue. Neither sends anything.
-func (m *Member) Freeze(frozen bool) {
-	m.Loop.interrupt()
-	if m.Frozen = frozen; frozen {
+// SetFrozen pauses the member's process, or lets it continue. Neither sends anything.
+func (m *Member) SetFrozen(frozen bool) {
+	m.Frozen = frozen
+	if frozen {
 		m.emit(event.MemberEvent{Kind: event.MemberFrozen})
 	} else {
 		m.emit(event.MemberEvent{Kind: event.MemberThawed})
 	}
 }
 
-// Crash ends the member's process without a word to the coordinator.
+// Heartbeat sends a heartbeat. If its outcome is news to the member, Heartbeat reports the two
+// messages, and the caller must pass the outcome to HandleError. A routine one leaves no event.
+func (m *Member) Heartbeat() (outcome kerr.Code, isNews bool) {
+	m.cluster.Spend(sim.HeartbeatOperations)
+	x := m.mode.PlanExchange("Heartbeat")
+	code := x.Refusal
+	if code == kerr.None {
+		code = kerr.CodeOf(m.coordinator.Groups().Heartbeat(m.Identity(), m.Generation))
+	}
+	isKnownRebalance := code == kerr.RebalanceInProgress && m.JoinReason != ""
+	if !x.HasFault && (code == kerr.None || isKnownRebalance) {
+		return code, false
+	}
+	body := event.Heartbeat{Member: m.Self(), Generation: m.Generation}
+	sent := m.reportRequest(x, body)
+	body.Err = code
+	return m.endExchange(x, sent.Respond, body, code), true
+}
+
+// HandleError acts on the outcome of any request to the coordinator. It returns false for an error
+// that says nothing about the membership, which it leaves to the caller.
+func (m *Member) HandleError(code kerr.Code) (handled bool) {
+	switch code {
+	case kerr.None:
+	case kerr.RebalanceInProgress:
+		m.JoinReason = event.JoinRebalance
+		m.reportState()
+	case kerr.UnknownMemberID:
+		m.ID = ""
+		fallthrough
+	case kerr.IllegalGeneration:
+		m.forgetGeneration()
+		m.emit(event.MemberEvent{Kind: event.Dismissed, Err: code})
+	case kerr.FencedInstanceID:
+		m.end(event.Fenced, event.MemberEvent{Kind: event.MemberFenced, Err: code})
+	default:
+		return false
+	}
+	return true
+}
+
+// PollDeadlineMs returns when max.poll.interval.ms ends, unless the application polls again.
+func (m *Member) PollDeadlineMs() int64 { return m.LastPollMs + m.Settings.MaxPollIntervalMs }
+
+// LeaveAtPollDeadline leaves the group for an application that is too slow. The member joins again
+// at its next poll.
+func (m *Member) LeaveAtPollDeadline() {
+	m.emit(event.MemberEvent{Kind: event.PollTimedOut})
+	m.leave(event.LeaveGroup{Member: m.Self(), PollTimedOut: true})
+}
+
+// Crash ends the member, unless it has ended. The coordinator is not told.
 func (m *Member) Crash() {
 	if !m.Ended() {
 		m.end(event.Crashed, event.MemberEvent{Kind: event.MemberCrashed})
 	}
 }
 
-// Close commits if the member does so automatically, gives up its partitions, and leaves.
-//
-// Errors: only failures of the simulation.
-func (m *Member) Close() error {
-	defer m.cluster.Emit(nil, event.ConsumerExited{Consumer: m.id()})
-	if m.close(); m.State != event.Closed {
-		return nil
-	}
-	return m.pool.runRounds(nil)
-}
-
-func (m *Member) close() {
-	m.polled = nil
-	if m.autoCommit(); m.Ended() {
+// Close gives up the member's partitions and leaves the group, unless the member has ended. The
+// caller sends any auto-commit first.
+func (m *Member) Close() {
+	if m.Ended() {
 		return
 	}
 	if m.State == event.Stable {
@@ -110,118 +145,43 @@ func (m *Member) close() {
 	} else {
 		m.giveUp(event.PartitionsLost, m.Owned)
 	}
-	m.leave(false)
+	m.leave(event.LeaveGroup{Member: m.Self()})
 	m.end(event.Closed, event.MemberEvent{Kind: event.MemberClosed})
 }
 
 func (m *Member) end(state event.MemberState, e event.MemberEvent) {
-	m.pool.members = without(m.pool.members, []*Member{m})
-	e.Partitions, m.Owned = sim.PartitionNames(m.Owned), nil
-	m.State, m.Generation, m.Frozen = state, -1, false
-	clear(m.positions)
+	e.Partitions = sim.PartitionNames(m.Owned)
+	m.Owned = nil
+	m.State = state
+	m.Generation = -1
+	m.Frozen = false
+	clear(m.Positions)
 	m.emit(e)
 }
 
-// leave sends LeaveGroup, unless the member is static or knows that it is out.
-func (m *Member) leave(pollTimedOut bool) {
-	if c := m.coordinator; m.InstanceID == "" && m.State != event.Unjoined && m.ID != "" {
-		body := event.LeaveGroup{Member: m.id(), PollTimedOut: pollTimedOut}
-		leavers := []group.Leaver{{MemberID: m.ID}}
-		x := m.newExchange("LeaveGroup")
-		sent := x.request(body)
-		if body.Err = x.refusal; body.Err == kerr.None {
-			c.Fail(c.Groups().Leave(m.Group, leavers))
+// leave sends LeaveGroup, unless the member is static or knows that it is out of the group.
+func (m *Member) leave(body event.LeaveGroup) {
+	if m.InstanceID == "" && m.State != event.Unjoined && m.ID != "" {
+		x := m.mode.PlanExchange("LeaveGroup")
+		sent := m.reportRequest(x, body)
+		body.Err = x.Refusal
+		if body.Err == kerr.None {
+			leavers := []group.Leaver{{MemberID: m.ID}}
+			m.coordinator.Fail(m.coordinator.Groups().Leave(m.Group, leavers))
 			body.Err = kerr.CodeOf(leavers[0].Err)
 		}
-		x.respond(sent.Respond, body, body.Err)
+		m.endExchange(x, sent.Respond, body, body.Err)
 	}
 	m.ID = ""
 	m.forgetGeneration()
 }
 
 func (m *Member) forgetGeneration() {
-	m.State, m.Generation, m.rejoin, m.prepared = event.Unjoined, -1, event.JoinDropped, false
-	m.publish()
-}
-
-// pollDeadline returns when the member gives up on its application.
-func (m *Member) pollDeadline() int64 {
-	return m.lastPollMs + m.Settings.MaxPollIntervalMs
-}
-
-// timeOut leaves the group at the pollDeadline.
-func (m *Member) timeOut() {
-	m.emit(event.MemberEvent{Kind: event.PollTimedOut})
-	m.leave(true)
-}
-
-// heartbeat sends a heartbeat, and reports whether the answer was news.
-func (m *Member) heartbeat() bool {
-	m.cluster.Spend(sim.HeartbeatOperations)
-	m.nextHeartbeatMs = m.cluster.NowMs() + m.Settings.HeartbeatIntervalMs
-	x := m.newExchange("Heartbeat")
-	err := x.refusal
-	if err == kerr.None {
-		err = kerr.CodeOf(m.coordinator.Groups().Heartbeat(m.identity(), m.Generation))
-	}
-	if len(x.hits) == 0 && (err == kerr.None || m.rejoin != "" && err == kerr.RebalanceInProgress) {
-		return false
-	}
-	body := event.Heartbeat{Member: m.id(), Generation: m.Generation}
-	sent := x.request(body)
-	body.Err = err
-	if !m.handleError(x.respond(sent.Respond, body, err)) {
-		m.nextHeartbeatMs = m.cluster.NowMs() + consumerBackoffMs
-	}
-	return true
-}
-
-// handleError acts on an error in any response of the coordinator, and reports whether it could.
-// Only a fault rule gives one that it cannot.
-func (m *Member) handleError(err kerr.Code) bool {
-	switch err {
-	case kerr.None:
-	case kerr.RebalanceInProgress:
-		m.rejoin = event.JoinRebalance
-		m.publish()
-	case kerr.UnknownMemberID:
-		m.ID = ""
-		fallthrough
-	case kerr.IllegalGeneration:
-		m.forgetGeneration()
-		m.emit(event.MemberEvent{Kind: event.Dismissed, Err: err})
-	case kerr.FencedInstanceID:
-		m.end(event.Fenced, event.MemberEvent{Kind: event.MemberFenced, Err: err})
-	default:
-		if m.Loop == nil {
-			m.coordinator.Fail(kerr.New(err, "the coordinator has refused a member's request"))
-		}
-		return false
-	}
-	return true
-}
-
-// commit commits the positions in some of the member's partitions. With none, it sends nothing.
-func (m *Member) commit(partitions []*meta.Partition, auto bool) kerr.Code {
-	commit, offsets := m.newCommit(partitions)
-	commit.Generation, commit.Auto = m.Generation, auto
-	synced := m.Loop != nil && m.State == event.InSync && m.response != nil // since its last poll
-	switch {
-	case m.State == event.Fenced:
-		commit.Err = kerr.FencedInstanceID
-	case len(partitions) == 0:
-		return kerr.None
-	case m.State == event.Unjoined:
-		commit.Err = kerr.UnknownMemberID
-	case m.State != event.Stable && !synced:
-		commit.Err = kerr.RebalanceInProgress
-	default:
-		code := m.sendCommit(commit, offsets, m.identity())
-		m.handleError(code)
-		return code
-	}
-	m.cluster.Emit(nil, event.Committed{Commit: commit})
-	return commit.Err
+	m.State = event.Unjoined
+	m.Generation = -1
+	m.JoinReason = event.JoinDropped
+	m.isPrepared = false
+	m.reportState()
 }
 
 // giveUp forgets partitions, with their positions.
@@ -230,11 +190,13 @@ func (m *Member) giveUp(kind event.MemberEventKind, partitions []*meta.Partition
 		return
 	}
 	for _, p := range partitions {
-		if delete(m.positions, p); m.Loop != nil {
-			delete(m.Loop.cursors, p)
-		}
+		delete(m.Positions, p)
 	}
-	m.Owned = without(m.Owned, partitions)
-	m.emit(event.MemberEvent{Kind: kind, Partitions: sim.PartitionNames(partitions),
-		Kept: sim.PartitionNames(m.Owned)})
+	m.mode.PartitionsGivenUp(partitions)
+	m.Owned = Without(m.Owned, partitions)
+	m.emit(event.MemberEvent{
+		Kind:       kind,
+		Partitions: sim.PartitionNames(partitions),
+		Kept:       sim.PartitionNames(m.Owned),
+	})
 }

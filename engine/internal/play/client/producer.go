@@ -1,128 +1,148 @@
 package client
 
 import (
+	"encoding/binary"
+
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/wire"
 )
 
-// Producer is one run of a producer's process: it numbers batches and sends them to the leaders.
+// Producer is one run of a producer's process. It numbers and encodes batches, and puts them into
+// requests.
 type Producer struct {
-	*sim.Link
-	Acks int16       // unless a send has its own
-	Txn  *Transactor // nil without a transactional id
+	Name              string
+	Acks              int16       // unless a send has its own
+	TransactionalID   string      // "" unless it is transactional
+	Phase             event.Phase // of its transaction, if it is transactional
+	NextCorrelationID int32
 
 	// These identify the next batch. ID is batch.NoProducerID unless the producer is idempotent.
 	ID        int64
 	Epoch     int16
-	sequences map[*meta.Partition]int32 // 0 for a partition that has none
+	Sequences map[*meta.Partition]int32 // 0 for a partition that has had no batch
+
+	// Replaced is set while the producer finishes its sends, after a later run has taken its name.
+	Replaced bool
 
 	pool    *Pool
 	cluster *sim.Cluster
-	turn    map[*meta.Topic]int // the partition for the next records without a key
-
-	replaced bool // a later Sender has its name
 }
 
-// NewProducer starts a producer. An idempotent one asks for an id.
-func (p *Pool) NewProducer(name string, acks int16, idempotent bool) *Producer {
-	c := p.startProducer(event.ProducerStarted{Name: name, Acks: acks, Idempotent: idempotent})
-	if idempotent {
-		c.ID, c.Epoch = c.InitProducerID(), 0
-		c.publish()
-	}
-	return c
-}
-
-func (p *Pool) startProducer(e event.ProducerStarted) *Producer {
+// StartProducer reports a producer's start, and returns it without a producer id.
+func (p *Pool) StartProducer(e event.ProducerStarted) *Producer {
 	p.cluster.Emit(nil, e)
-	return &Producer{Link: p.cluster.NewLink(e.Name), Acks: e.Acks, ID: batch.NoProducerID,
-		Epoch: batch.NoProducer.Epoch, sequences: map[*meta.Partition]int32{}, pool: p,
-		cluster: p.cluster, turn: map[*meta.Topic]int{}}
+	return &Producer{
+		Name:              e.Name,
+		Acks:              e.Acks,
+		TransactionalID:   e.TransactionalID,
+		NextCorrelationID: 1,
+		ID:                batch.NoProducerID,
+		Epoch:             batch.NoProducer.Epoch,
+		Sequences:         map[*meta.Partition]int32{},
+		pool:              p,
+		cluster:           p.cluster,
+	}
+}
+
+// Actor returns the producer as one end of a message.
+func (c *Producer) Actor() event.Actor {
+	return event.Actor{Role: event.ProducerRole, Name: c.Name}
 }
 
 // Idempotent reports whether the producer has an id.
 func (c *Producer) Idempotent() bool { return c.ID != batch.NoProducerID }
 
-// publish reports what the producer believes.
-func (c *Producer) publish() {
-	if c.replaced {
+// ReportState emits the producer's id, epoch, sequences and phase, unless it has been replaced.
+func (c *Producer) ReportState() {
+	if c.Replaced {
 		return
 	}
-	e := event.ProducerState{Name: c.Name, ID: c.ID, Epoch: c.Epoch}
+	e := event.ProducerState{Name: c.Name, ID: c.ID, Epoch: c.Epoch, Phase: c.Phase}
 	for _, p := range c.cluster.Metadata().Partitions() {
-		if next := c.sequences[p]; next != 0 {
+		if next := c.Sequences[p]; next != 0 {
 			e.Sequences = append(e.Sequences, event.Sequence{Partition: p.Name(), Next: next})
 		}
-	}
-	if c.Txn != nil {
-		e.Phase = c.Txn.Phase
 	}
 	c.cluster.Emit(nil, e)
 }
 
-// NextBatch encodes records, and uses up their sequences whatever becomes of the batch.
+// NextBatch encodes records. It uses up their sequences, whatever becomes of the batch.
 //
 // Errors: those of batch.Append.
 func (c *Producer) NextBatch(p *meta.Partition, records []batch.NewRecord) (batch.Batch, error) {
 	if !c.Idempotent() {
 		return batch.Append(nil, batch.NoProducer, records)
 	}
-	by := batch.Producer{ID: c.ID, Epoch: c.Epoch, BaseSequence: c.sequences[p]}
+	by := batch.Producer{ID: c.ID, Epoch: c.Epoch, BaseSequence: c.Sequences[p]}
 	b, err := batch.Append(nil, by, records)
 	if err != nil {
 		return nil, err
 	}
-	if c.Txn != nil {
+	if c.TransactionalID != "" {
 		kafkafmt.SetTransactional(b)
-		c.Txn.unacked[p] = append(c.Txn.unacked[p], by)
 	}
-	c.sequences[p] = batch.IncrementSequence(by.BaseSequence, int32(len(records)))
-	c.publish()
+	c.Sequences[p] = batch.IncrementSequence(by.BaseSequence, int32(len(records)))
+	c.ReportState()
 	return b, nil
 }
 
-func producerOf(b batch.Batch) batch.Producer {
+// ProducerOf returns the producer id, the epoch and the first sequence of a batch.
+func ProducerOf(b batch.Batch) batch.Producer {
 	return batch.Producer{ID: b.ProducerID(), Epoch: b.ProducerEpoch(), BaseSequence: b.BaseSequence()}
 }
 
-// register gives a batch its id, and completes and reports its event.
-func (c *Producer) register(p *meta.Partition, b batch.Batch, e event.BatchCreated) sim.Outgoing {
+// Register assigns an id to a batch. It adds what the batch's header says to the event, and emits
+// that.
+func (c *Producer) Register(p *meta.Partition, b batch.Batch, e event.BatchCreated) sim.Outgoing {
 	c.pool.batches++
-	if e.ID, e.Size = c.pool.batches, int64(len(b)); e.Records != nil {
-		e.Producer, e.Transactional = producerOf(b), b.IsTransactional()
+	e.ID = c.pool.batches
+	e.Size = int64(len(b))
+	if e.Records != nil { // a demo may send bytes that are no valid batch
+		e.Producer = ProducerOf(b)
+		e.Transactional = b.IsTransactional()
 	}
 	c.cluster.Emit(p, e)
-	out := sim.Outgoing{ID: e.ID, Partition: p, Records: b}
-	if c.Txn != nil {
-		out.Txn = &c.Txn.Transactional
-	}
-	return out
+	return sim.Outgoing{ID: e.ID, Partition: p, Records: b}
 }
 
-// Adopt makes any bytes a batch for partition 0 of sim.Topic, for a demo that encodes its own.
-func (c *Producer) Adopt(data []byte) sim.Outgoing {
-	p := c.cluster.Leader().Partition
-	var queued event.RecordsQueued
-	var created event.BatchCreated
-	if b, err := batch.ParseProduced(data); err == nil {
-		for it := b.Records(); it.Next(); {
-			r := c.pool.newRecord(p, it.Record().Key, it.Record().Value)
-			queued.Records, created.Records = append(queued.Records, r), append(created.Records, r.ID)
-			created.TimesMs = append(created.TimesMs, b.TimestampOf(it.Record()))
+// NewRequest encodes a Produce request for a broker. body has the request's acks, timeout and
+// transactional id; NewRequest adds the batches.
+func (c *Producer) NewRequest(to *sim.Node, batches []sim.Outgoing,
+	body wire.ProduceRequest) *sim.Request {
+	r := &sim.Request{From: c.Name, Node: to, CorrelationID: c.NextCorrelationID, Acks: body.Acks}
+	c.NextCorrelationID++
+	for i, b := range batches {
+		startsTopic := i == 0 || b.Partition.Topic != batches[i-1].Partition.Topic
+		if startsTopic {
+			body.Topics = append(body.Topics, wire.ProduceTopic{ID: b.Partition.Topic.ID})
 		}
-		c.cluster.Emit(nil, queued)
+		topic := &body.Topics[len(body.Topics)-1]
+		topic.Partitions = append(topic.Partitions,
+			wire.ProducePartition{Index: b.Partition.Index, Records: b.Records})
+		r.Batches = append(r.Batches,
+			&sim.Batch{Request: r, Outgoing: b, Result: wire.PartitionResponse{BaseOffset: -1}})
 	}
-	return c.register(p, data, created)
+	r.Frame = encodeFrame(r.CorrelationID, &body)
+	r.FrameSize = len(r.Frame)
+	return r
 }
 
-// SendBatch sends one batch: see sim.Link.Produce.
-func (c *Producer) SendBatch(b sim.Outgoing, acks int16, faults sim.Faults) (*sim.Batch, error) {
-	r, err := c.Produce([]sim.Outgoing{b}, acks, faults)
-	if r == nil {
-		return nil, err
+// encodeFrame returns a request's length, header and body.
+func encodeFrame(correlationID int32, body *wire.ProduceRequest) []byte {
+	const headerVersion = 2
+	header := wire.RequestHeader{
+		APIKey:        wire.APIProduce,
+		APIVersion:    wire.ProduceVersion,
+		CorrelationID: correlationID,
+		ClientID:      new(sim.ClientID),
 	}
-	return r.Batches[0], err
+	frame := make([]byte, wire.LenPrefix)
+	frame = wire.AppendRequestHeader(frame, header, headerVersion)
+	frame = wire.AppendProduceRequest(frame, body)
+	binary.BigEndian.PutUint32(frame, uint32(len(frame)-wire.LenPrefix))
+	return frame
 }

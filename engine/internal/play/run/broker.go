@@ -1,10 +1,6 @@
 package run
 
 import (
-	"errors"
-
-	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -17,38 +13,6 @@ func (s *runner) fsync(c *command, l *model.Log) *Error {
 
 func (s *runner) roll(c *command, l *model.Log) *Error { return s.failure(c, s.replica(l).Roll()) }
 
-func (s *runner) retain(c *command, l *model.Log) *Error {
-	return s.failure(c, s.replica(l).Retain())
-}
-
-func (s *runner) canCompact(c *command, at *model.Log) *Error {
-	if c.Has("--offsets") {
-		return nil
-	}
-	return s.needIntact(c, at)
-}
-
-// compact cleans its targets in turn, until --crash-after strikes.
-func (s *runner) compact(c *command) *Error {
-	if c.Has("--offsets") {
-		return s.atCoordinator(c, (*sim.Coordinator).Compact)
-	}
-	for _, l := range s.targets {
-		if err := s.replica(l).Compact(c.Get("--crash-after").Text); err != nil || !l.Up {
-			return s.failure(c, err)
-		}
-	}
-	return nil
-}
-
-func (s *runner) atCoordinator(c *command, act func(*sim.Coordinator) error) *Error {
-	coordinator, err := s.cluster.StartCoordinator()
-	if err == nil {
-		err = act(coordinator)
-	}
-	return s.failure(c, err)
-}
-
 func (s *runner) lookup(c *command, l *model.Log) *Error {
 	found, err := s.replica(l).Lookup(c.Get("OFFSET").N)
 	if s.last.lookup = nil; err == nil { // the broker's error is a result
@@ -58,10 +22,10 @@ func (s *runner) lookup(c *command, l *model.Log) *Error {
 }
 
 func (s *runner) wait(c *command) *Error {
-	return s.failure(c, s.cluster.Wait(c.Get("DURATION").N))
+	return s.failure(c, s.mode.advance(c.Get("DURATION").N))
 }
 
-func (s *runner) crash(c *command) *Error {
+func (s *runner) crashBroker(c *command) *Error {
 	return s.failure(c, s.replica(s.target()).Crash(c.Get("--keep").N))
 }
 
@@ -100,28 +64,4 @@ func (s *runner) flip(c *command, l *model.Log) *Error {
 	s.cluster.Spend(s.out.Flipping(data, pos))
 	data[pos] ^= 1
 	return s.failure(c, r.Damage(pos, data[pos:]))
-}
-
-func (s *runner) restart(c *command) *Error {
-	if c.Broker().Text == syntax.Coordinator {
-		return s.atCoordinator(c, (*sim.Coordinator).Restart)
-	}
-	n := s.replica(s.target()).Node
-	if n.Up() {
-		if err := errors.Join(n.Stop(), s.cluster.Settle()); err != nil {
-			return s.failure(c, err)
-		}
-	}
-	if err := n.Start(); err != nil {
-		return s.failure(c, err)
-	}
-	for _, r := range n.Replicas() {
-		if err := r.Recover(!c.Has("--no-truncate")); err != nil {
-			return s.failure(c, err)
-		}
-	}
-	if s.watcher != nil {
-		s.watcher.Restarted(s.target().Broker)
-	}
-	return s.failure(c, s.cluster.Rejoin(n))
 }

@@ -112,7 +112,8 @@ func playWithOrigins(t *testing.T, script string) (*Session, map[origin]int) {
 
 func sendOf(t *testing.T, s *Session, origins map[origin]int, b batch.Batch) int64 {
 	n := origins[origin{b.LeaderEpoch(), b.BaseOffset()}]
-	if sent := s.pool.Sends()[n-1].Batches[0].Records; sent.LastOffsetDelta() != b.LastOffsetDelta() ||
+	sent := s.inStepMode().step.Sends()[n-1].Batches[0].Records
+	if sent.LastOffsetDelta() != b.LastOffsetDelta() ||
 		sent.BaseSequence() != b.BaseSequence() {
 		t.Fatalf("the batch at %d is not from send %d", b.BaseOffset(), n)
 	}

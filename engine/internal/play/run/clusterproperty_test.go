@@ -125,8 +125,8 @@ func (h *clusterHistory) send(p *meta.Partition) {
 	}
 	command += " --from " + pick(h, "safe", "safe", "plain") + " --acks " + pick(h, "all", "all", "1")
 	command += " " + pick(h, "--topic "+p.Topic.Name, "--topic "+p.Topic.Name, naming(p))
-	if len(h.pool.Sends()) > 0 && h.chance(25) {
-		command = fmt.Sprint("resend ", max(1, len(h.pool.Sends())-pick(h, 0, 0, 1, 2, 6)))
+	if len(h.inStepMode().step.Sends()) > 0 && h.chance(25) {
+		command = fmt.Sprint("resend ", max(1, len(h.inStepMode().step.Sends())-pick(h, 0, 0, 1, 2, 6)))
 	}
 	fault := ""
 	if h.chance(15) {
@@ -276,7 +276,7 @@ func (h *clusterHistory) checkOnce(p *meta.Partition) {
 	for _, e := range h.committed[p] {
 		copies[e.value]++
 	}
-	for _, one := range h.pool.Sends() {
+	for _, one := range h.inStepMode().step.Sends() {
 		for _, b := range one.Batches {
 			for it := b.Records.Records(); b.Records.HasProducerID() && it.Next(); {
 				value := it.Record().Value

@@ -10,60 +10,41 @@ type command = syntax.Command
 
 // action is what a command of the language does.
 type action struct {
-	run func(*runner, *command) *Error
+	run commandFunc
 
 	// ready returns why the command cannot run on one of its targets, and changes nothing. Since all
 	// targets are checked first, a command that fails has done nothing. It may be nil.
 	ready replicaFunc
 
 	scope scope
+
+	// noteRefusal may add notes on Kafka to a command that cannot run. It may be nil.
+	noteRefusal func()
 }
 
-type replicaFunc func(*runner, *command, *model.Log) *Error
+type (
+	commandFunc func(*command) *Error
+	replicaFunc func(*command, *model.Log) *Error
+)
 
-// actions has a row for each command of step mode in the table of package syntax.
-var actions = map[string]action{
-	"config":    {run: (*runner).configure},
-	"topic":     {run: (*runner).topic, ready: (*runner).canChangeTopic},
-	"producer":  {run: (*runner).startProducer, ready: (*runner).canStartProducer},
-	"send":      {run: (*runner).send, ready: (*runner).canSend},
-	"delete":    {run: (*runner).send, ready: (*runner).canSend},
-	"resend":    {run: (*runner).resend, ready: (*runner).canResend},
-	"txn":       {run: (*runner).txn, ready: (*runner).canTxn},
-	"deliver":   {run: (*runner).deliver, ready: (*runner).canDeliver},
-	"fetch":     {run: onEach((*runner).fetch), ready: (*runner).canFetch},
-	"lookup":    {run: onEach((*runner).lookup), ready: (*runner).needUp},
-	"consumer":  {run: (*runner).startConsumer, ready: (*runner).canStartConsumer},
-	"poll":      byConsumer((*runner).poll, consumersPartitions),
-	"process":   byConsumer((*runner).process, onePartition),
-	"commit":    byConsumer((*runner).commit, consumersPartitions),
-	"seek":      byConsumer((*runner).seek, consumersPartitions),
-	"rebalance": {run: (*runner).rebalance, ready: (*runner).canRebalance},
-	"leave":     {run: (*runner).leave, ready: (*runner).canControlMember},
-	"freeze":    {run: (*runner).freeze, ready: (*runner).canControlMember},
-	"thaw":      {run: (*runner).freeze, ready: (*runner).canControlMember},
-	"fsync":     {run: onEach((*runner).fsync), ready: (*runner).needUp, scope: allPartitions},
-	"roll":      {run: onEach((*runner).roll), ready: (*runner).needIntact},
-	"retain":    {run: onEach((*runner).retain), ready: (*runner).needIntact, scope: allPartitions},
-	"compact":   {run: (*runner).compact, ready: (*runner).canCompact, scope: allPartitions},
-	"wait":      {run: (*runner).wait},
-	"crash":     {run: (*runner).crash, ready: (*runner).needUp},
-	"tear":      {run: onEach((*runner).tear), ready: (*runner).canTear},
-	"flip":      {run: onEach((*runner).flip), ready: (*runner).canFlip},
-	"restart":   {run: (*runner).restart},
-	"replicate": {run: (*runner).replicate, ready: (*runner).canReplicate, scope: allPartitions},
-	"isolate":   {run: (*runner).isolate, ready: (*runner).needBrokers},
-	"heal":      {run: (*runner).heal, ready: (*runner).needBrokers},
-	"elect":     {run: onEach((*runner).elect), ready: (*runner).canElect, scope: allPartitions},
-	"show":      {run: (*runner).show, ready: (*runner).canShow},
-	"expect":    {run: (*runner).expect, ready: (*runner).canExpect},
+// sharedActions returns the commands that are the same in both modes.
+func (s *runner) sharedActions() map[string]action {
+	return map[string]action{
+		"config": {run: s.configure},
+		"lookup": {run: s.onEach(s.lookup), ready: s.needUp},
+		"fsync":  {run: s.onEach(s.fsync), ready: s.needUp, scope: allPartitions},
+		"roll":   {run: s.onEach(s.roll), ready: s.needIntact},
+		"tear":   {run: s.onEach(s.tear), ready: s.canTear},
+		"flip":   {run: s.onEach(s.flip), ready: s.canFlip},
+		"show":   {run: s.show, ready: s.canShow},
+	}
 }
 
 // onEach makes a command that runs on its targets in turn.
-func onEach(run replicaFunc) func(*runner, *command) *Error {
-	return func(s *runner, c *command) *Error {
+func (s *runner) onEach(run replicaFunc) commandFunc {
+	return func(c *command) *Error {
 		for _, r := range s.targets {
-			if err := run(s, c, r); err != nil {
+			if err := run(c, r); err != nil {
 				return err
 			}
 		}
@@ -74,12 +55,13 @@ func onEach(run replicaFunc) func(*runner, *command) *Error {
 // whyNot returns why a command cannot run in the started cluster, or nil. It sets the targets, and
 // changes nothing else.
 func (s *runner) whyNot(c *command) (err *Error) {
-	row := s.action(c)
-	if s.targets, err = s.targetsOf(c, row.scope); err != nil || row.ready == nil {
+	row := s.table[c.Name()]
+	s.targets, err = s.targetsOf(c, row.scope)
+	if err != nil || row.ready == nil {
 		return err
 	}
 	for _, r := range s.targets {
-		if err := row.ready(s, c, r); err != nil {
+		if err := row.ready(c, r); err != nil {
 			return err
 		}
 	}

@@ -67,6 +67,10 @@ var (
 		"{0} ใช้ได้ตอน broker ทำงานอยู่เท่านั้น ให้ restart{1} ก่อน"}
 	errUp = message{"{0} needs the broker to be down: put crash{1} before it",
 		"{0} ใช้ได้ตอน broker ดับเท่านั้น ให้ crash{1} ก่อน"}
+	errNoBroker = message{"there is no broker {0}: begin the script with config replicas={1}",
+		"ไม่มี broker {0} ถ้าจะใช้ ต้องขึ้นต้น script ด้วย config replicas={1}"}
+	errOneBroker = message{"{0} needs several brokers: begin the script with config replicas=3",
+		"{0} ต้องมี broker หลายตัว ให้ขึ้นต้น script ด้วย config replicas=3"}
 	errNoProducer = message{"there is no producer {0}: start it with producer {0}",
 		"ไม่มี producer ชื่อ {0} ให้เริ่มด้วย producer {0} ก่อน"}
 	errMeantProducer = message{"there is no producer {0}: did you mean {1}?",

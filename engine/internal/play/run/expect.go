@@ -20,7 +20,20 @@ type unknown struct {
 	notTransactional bool // the current producer
 }
 
-// briefItems is how many items of a long list a miss repeats in Kafka mode.
+// expectRules is how a mode answers and explains expectations.
+type expectRules struct {
+	// eachSent visits the records that a query selects, in the order in which they were sent.
+	eachSent func(q *query, visit sentVisitor)
+
+	// noPosition returns why a consumer has no position in a partition that it does not own.
+	noPosition func(*model.Consumer, *model.Partition) unknown
+
+	// hasLongLists is set if a script can send more records than it could list. A miss then shortens
+	// its list, and may suggest to compare a count.
+	hasLongLists bool
+}
+
+// briefItems is how many items of a long list a miss repeats.
 const briefItems = 12
 
 var (
@@ -38,6 +51,8 @@ type miss struct {
 	length int // of the whole list, if got is only its first items
 	why    unknown
 	text   string
+
+	mayBeLong bool // it is a list of records: see expectRules.hasLongLists
 }
 
 func (s *runner) canExpect(c *command, _ *model.Log) *Error {
@@ -50,26 +65,41 @@ func (s *runner) canExpect(c *command, _ *model.Log) *Error {
 	return nil
 }
 
+// expectBy makes a mode's expect command.
+func (s *runner) expectBy(rules expectRules) commandFunc {
+	return func(c *command) *Error { return s.expect(c, rules) }
+}
+
 // expect notes each expectation that does not hold. That does not end a script.
-func (s *runner) expect(c *command) *Error {
+func (s *runner) expect(c *command, rules expectRules) *Error {
 	for _, want := range c.Values {
 		if strings.HasPrefix(want.Name(), "--") {
 			continue
 		}
-		q := query{model: s.model, last: &s.last, command: c, at: s.target(), want: want,
-			name: want.Subject(), limit: len(want.Text) + syntax.MaxBrief}
+		q := query{
+			rules:   rules,
+			model:   s.model,
+			last:    &s.last,
+			command: c,
+			at:      s.target(),
+			want:    want,
+			name:    want.Subject(),
+			limit:   len(want.Text) + syntax.MaxBrief,
+		}
 		got, why, err := q.answer()
 		if want.IsCount() {
 			got = strconv.Itoa(q.length(got))
 		}
-		if s.cluster.Spend(q.operations); err != nil {
+		s.cluster.Spend(q.operations)
+		if err != nil {
 			return s.failure(c, err)
 		}
 		holds := want.Admits(got) || c.IgnoresOrder(want) && isPermutation(got, want.Text)
 		if !holds || why != (unknown{}) {
 			s.misses = append(s.misses, miss{want: want, got: got, why: why})
 			m := &s.misses[len(s.misses)-1]
-			if s.model.Settings.KafkaMode && want.IsRecords() {
+			m.mayBeLong = rules.hasLongLists && want.IsRecords()
+			if m.mayBeLong {
 				m.shorten(q.length(got))
 			}
 			m.text = s.explain(c, *m)
@@ -136,8 +166,7 @@ func (s *runner) explain(c *command, m miss) string {
 	}
 	text := s.say(errExpect, name, s.wanted(c, m.want, s.briefValue(name, m.want.Text)),
 		s.actual(m, s.briefValue(name, m.got)))
-	if _, err := strconv.Atoi(m.want.Text); err == nil && m.want.IsRecords() &&
-		s.model.Settings.KafkaMode {
+	if _, err := strconv.Atoi(m.want.Text); err == nil && m.mayBeLong {
 		text += s.say(orCount, name, m.want.Text)
 	}
 	if isOfPartition(m.want.Subject()) {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/transcript"
 )
@@ -57,12 +56,16 @@ func (s *runner) canStartConsumer(c *command, _ *model.Log) *Error {
 	for _, g := range s.model.Groups {
 		ids += len(g.Listed)
 	}
-	others := slices.DeleteFunc(s.pool.Members(),
-		func(m *client.Member) bool { return m.Name == c.Get("NAME").Text })
+	others := 0
+	for _, other := range s.model.Consumers {
+		if other.IsMember && !other.Ended() && other.Name != c.Get("NAME").Text {
+			others++
+		}
+	}
 	switch {
 	case len(groups) == maxGroups && !slices.Contains(groups, c.Get("--group").Text):
 		return s.impossible(c, errGroups, maxGroups)
-	case len(others) == maxMembers:
+	case others == maxMembers:
 		return s.impossible(c, errMembers, maxMembers)
 	case ids >= maxMemberIDs:
 		return s.impossible(c, errMemberIDs, maxMemberIDs)
@@ -79,13 +82,6 @@ func (s *runner) unknownConsumer(c *command, name string) *Error {
 
 // canAct refuses poll, process, commit and seek. A fenced member gets its error as a result.
 func (s *runner) canAct(c *command, r *model.Log) *Error {
-	if to := c.Get("--to"); to.Given() {
-		if s.model.Topic(to.Text) == nil {
-			return s.unknownName(c, "topic", to.Text, errNoTopic, errMeantTopic)
-		} else if err := s.canSend(c.Derived("send"), r); err != nil {
-			return err
-		}
-	}
 	who := s.consumerOf(c)
 	if who == nil && c.Has("--from") {
 		return s.unknownConsumer(c, c.Get("--from").Text)
@@ -111,7 +107,7 @@ func (s *runner) canAct(c *command, r *model.Log) *Error {
 func (s *runner) canControlMember(c *command, _ *model.Log) *Error {
 	name := c.Get("NAME").Text
 	switch who := s.model.Consumer(name); {
-	case who == nil && c.Name() == "freeze" && s.producers[name] != nil:
+	case who == nil && c.Name() == "freeze" && s.model.Producer(name) != nil:
 		return s.impossible(c, errFreezeProducer, name)
 	case who == nil:
 		return s.unknownConsumer(c, name)
@@ -126,36 +122,5 @@ func (s *runner) canControlMember(c *command, _ *model.Log) *Error {
 	case c.Name() == "leave" && who.Frozen:
 		return s.impossible(c, errFrozen, name, c.Name())
 	}
-	return nil
-}
-
-func (s *runner) canRebalance(c *command, _ *model.Log) *Error {
-	if s.names("group") == nil {
-		return s.impossible(c, errNoGroups)
-	}
-	return nil
-}
-
-func (s *runner) rebalance(c *command) *Error {
-	return s.failure(c, s.pollGroups(s.pool.Rebalance))
-}
-
-// pollGroups lets members do their part of a rebalance, and keeps what they give up for expect.
-func (s *runner) pollGroups(poll func() error) error {
-	s.revoked = nil
-	err := poll()
-	s.last.revoked = s.revoked
-	s.out.Effects()
-	return err
-}
-
-func (s *runner) leave(c *command) *Error {
-	s.spendOnHeld(c.Get("NAME").Text)
-	return s.failure(c, s.consumers[c.Get("NAME").Text].Member.Close())
-}
-
-// freeze also thaws.
-func (s *runner) freeze(c *command) *Error {
-	s.consumers[c.Get("NAME").Text].Member.Freeze(c.Name() == "freeze")
 	return nil
 }

@@ -60,8 +60,12 @@ func (h *groupHistory) watch(e event.Event) {
 	switch e := e.What.(type) {
 	case event.GroupChanged:
 		h.watchGroup(h.group(e.Group.Name), e)
+	case event.Subscribed: // the end of a member's start
+		for _, m := range h.members() {
+			h.runs[m.Self()] = m
+		}
 	case event.MemberEvent:
-		h.watchMember(h.group(h.runs[e.Member].Group), e)
+		h.watchMember(h.group(h.model.Run(e.Member).Group.Name), e)
 	case event.CoordinatorRestarted:
 		for _, g := range h.groups {
 			h.countIf(g.generation != g.durable.generation, "a restart undoes a generation")

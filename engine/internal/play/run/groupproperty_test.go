@@ -22,9 +22,10 @@ type groupHistory struct {
 
 	options map[string]string // with which each name starts
 	groups  map[string]*groupModel
-	held    map[*client.Member][]place // polled, and not processed yet
-	fetches []event.Fetch              // of the current poll
-	counts  map[string]int             // of the interesting things, in all histories
+	runs    map[event.Consumer]*client.Member // also those that have ended
+	held    map[*client.Member][]place        // polled, and not processed yet
+	fetches []event.Fetch                     // of the current poll
+	counts  map[string]int                    // of the interesting things, in all histories
 }
 
 var memberNames = []string{"ann", "bob", "cat", "dan"}
@@ -36,8 +37,11 @@ func (h *groupHistory) countIf(happens bool, what string) {
 }
 
 // members returns those that have not ended.
-func (h *groupHistory) members() []*client.Member {
-	return slices.DeleteFunc(h.pool.Members(), (*client.Member).Ended)
+func (h *groupHistory) members() (all []*client.Member) {
+	for _, c := range h.inStepMode().step.Members() {
+		all = append(all, c.Member)
+	}
+	return all
 }
 
 func (h *groupHistory) start(name string) {
@@ -57,7 +61,7 @@ func (h *groupHistory) poll(m *client.Member, most string) {
 	h.do("poll %s --from %s", most, m.Name)
 	for _, f := range h.fetches {
 		p := h.partitionNamed(f.Partition)
-		for offset := f.Offset; offset < positionsOf(m.Consumer)[p]; offset++ {
+		for offset := f.Offset; offset < m.Positions[p]; offset++ {
 			h.held[m] = append(h.held[m], place{p, offset})
 		}
 	}
@@ -206,7 +210,8 @@ func runGroupHistory(t *rapid.T, counts map[string]int) *groupHistory {
 	c := &clusterHistory{probe: newProbe(Options{}), t: t}
 	h := &groupHistory{clusterHistory: c, careful: !c.chance(25), counts: counts,
 		timeoutsS: pick(c, []int{10, 20}, []int{20, 10}), options: map[string]string{},
-		groups: map[string]*groupModel{}, held: map[*client.Member][]place{}}
+		groups: map[string]*groupModel{}, held: map[*client.Member][]place{},
+		runs: map[event.Consumer]*client.Member{}}
 	h.onEvent = h.watch
 	h.do("config replicas=%d partitions=%d partition.assignment.strategy=%s session.timeout.ms=%d000 "+
 		"max.poll.interval.ms=%d000", pick(c, 1, 1, 2), pick(c, 3, 4, 2, 1),

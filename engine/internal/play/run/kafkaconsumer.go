@@ -5,6 +5,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/play/kafka"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -26,8 +27,8 @@ var (
 )
 
 // loopSettings returns those of a consumer command, over those of config.
-func (s *runner) loopSettings(c *command) event.LoopSettings {
-	l := client.DefaultLoopSettings(s.config.Settings.Consumers)
+func (s *kafkaMode) loopSettings(c *command) event.LoopSettings {
+	l := client.DefaultSettings(s.config.Settings.Consumers)
 	if reset := c.Get("auto.offset.reset"); reset.Given() {
 		l.ResetToLatest, l.NeverResets = reset.Text == "latest", reset.Text == "none"
 	}
@@ -42,7 +43,7 @@ func (s *runner) loopSettings(c *command) event.LoopSettings {
 	return l
 }
 
-func (s *runner) canStartLoop(c *command, at *model.Log) *Error {
+func (s *kafkaMode) canStartLoop(c *command, at *model.Log) *Error {
 	if l := s.loopSettings(c); l.HeartbeatIntervalMs >= l.SessionTimeoutMs {
 		return s.impossible(c, errHeartbeat, itoa(l.SessionTimeoutMs))
 	}
@@ -52,15 +53,33 @@ func (s *runner) canStartLoop(c *command, at *model.Log) *Error {
 	return s.canStartConsumer(c, at)
 }
 
+// startConsumer first kills an earlier run of that name.
+func (s *kafkaMode) startConsumer(c *command) *Error {
+	name := c.Get("NAME").Text
+	if old, ok := s.consumers[name]; ok {
+		s.spendOnHeld(name)
+		old.Kill()
+	}
+	description := s.describeConsumer(name, c)
+	description.AutoCommit = c.AutoCommits()
+	description.Settings = s.loopSettings(c)
+	loop, err := s.kafka.NewLoop(description)
+	if err != nil {
+		return s.failure(c, err)
+	}
+	s.consumers[name] = loop
+	return nil
+}
+
 // needLoop refuses a command for a consumer that is not running.
-func (s *runner) needLoop(c *command, _ *model.Log) *Error {
+func (s *kafkaMode) needLoop(c *command, _ *model.Log) *Error {
 	name := cmp.Or(c.Get("NAME").Text, c.Get("--from").Text)
 	switch who := s.model.Consumer(name); {
 	case who == nil && s.model.Broker(name) != nil:
 		return s.impossible(c, errIsBroker, name)
 	case who == nil:
 		return s.unknownConsumer(c, cmp.Or(name, defaultConsumer))
-	case !s.consumers[who.Name].Loop.Ended():
+	case !s.consumers[who.Name].Ended():
 		return nil
 	case who.IsMember:
 		return s.impossible(c, errEnded, who.Name, who.Group.Name)
@@ -70,7 +89,7 @@ func (s *runner) needLoop(c *command, _ *model.Log) *Error {
 }
 
 // canControlLoop refuses leave, freeze and thaw. Only leave needs no group.
-func (s *runner) canControlLoop(c *command, l *model.Log) *Error {
+func (s *kafkaMode) canControlLoop(c *command, l *model.Log) *Error {
 	name := c.Get("NAME").Text
 	switch err := s.needLoop(c, l); {
 	case s.consumers[name] == nil && s.model.Producer(name) != nil:
@@ -85,7 +104,7 @@ func (s *runner) canControlLoop(c *command, l *model.Log) *Error {
 	return nil
 }
 
-func (s *runner) canSeekInLoop(c *command, l *model.Log) *Error {
+func (s *kafkaMode) canSeek(c *command, l *model.Log) *Error {
 	if err := s.needLoop(c, l); err != nil {
 		return err
 	} else if who := s.consumerOf(c); who.IsMember && len(who.Owned) == 0 {
@@ -94,23 +113,33 @@ func (s *runner) canSeekInLoop(c *command, l *model.Log) *Error {
 	return s.canAct(c, l)
 }
 
-func (s *runner) closeLoop(c *command) *Error {
+func (s *kafkaMode) seek(c *command) *Error {
+	s.seekInTargets(c, s.consumers[s.consumerOf(c).Name])
+	return nil
+}
+
+func (s *kafkaMode) freezeOrThaw(c *command) *Error {
+	s.consumers[c.Get("NAME").Text].SetFrozen(c.Name() == "freeze")
+	return nil
+}
+
+func (s *kafkaMode) leave(c *command) *Error {
 	s.spendOnHeld(c.Get("NAME").Text)
-	return s.failure(c, s.consumers[c.Get("NAME").Text].Loop.Close())
+	return s.failure(c, s.consumers[c.Get("NAME").Text].Close())
 }
 
 // loopsNamed returns the running consumers that have a name, or whose group has it.
-func (s *runner) loopsNamed(name string) (loops []*client.Loop) {
+func (s *kafkaMode) loopsNamed(name string) (loops []*kafka.Loop) {
 	for _, who := range s.model.Consumers {
 		isMeant := who.Name == name || who.IsMember && who.Group.Name == name
-		if loop := s.consumers[who.Name].Loop; isMeant && !loop.Ended() {
+		if loop := s.consumers[who.Name]; isMeant && !loop.Ended() {
 			loops = append(loops, loop)
 		}
 	}
 	return loops
 }
 
-func (s *runner) canSetRate(c *command, l *model.Log) *Error {
+func (s *kafkaMode) canSetRate(c *command, l *model.Log) *Error {
 	switch name := c.Get("NAME").Text; {
 	case s.loopsNamed(name) != nil:
 		return nil
@@ -122,7 +151,7 @@ func (s *runner) canSetRate(c *command, l *model.Log) *Error {
 	return s.needLoop(c, l)
 }
 
-func (s *runner) setRate(c *command) *Error {
+func (s *kafkaMode) setRate(c *command) *Error {
 	for _, loop := range s.loopsNamed(c.Get("NAME").Text) {
 		loop.SetRate(c.Rate())
 	}

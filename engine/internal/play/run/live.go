@@ -87,10 +87,11 @@ func (s *Session) Amend(c, rest *command) *Error {
 type senders struct{ producers, loads int }
 
 func (s *Session) countSenders() senders {
-	if s.pool == nil {
+	if s.cluster == nil {
 		return senders{}
 	}
-	return senders{len(s.model.Producers), s.pool.Loads()}
+	loads, _ := s.mode.loads()
+	return senders{len(s.model.Producers), loads}
 }
 
 // Supersedes reports whether a command sets the same rate as the last one, and leaves no trace of

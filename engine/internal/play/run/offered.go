@@ -64,7 +64,8 @@ func (s *runner) forActors(template string) (lines []string, actors []any) {
 	for _, c := range s.model.Consumers[max(len(s.model.Consumers)-maxOfferedConsumers, 0):] {
 		fill(event.ConsumerRole, c.Name)
 	}
-	if len(bare) == 1 && len(s.consumers) == 0 && strings.HasSuffix(template, bare[0]+" {consumer}") {
+	if len(bare) == 1 && len(s.model.Consumers) == 0 &&
+		strings.HasSuffix(template, bare[0]+" {consumer}") {
 		lines[0] += " " + defaultConsumer // a sample, so that the command is listed
 	}
 	return lines, actors

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/syntax"
 )
 
@@ -19,7 +18,7 @@ type probe struct {
 	onEvent   func(event.Event) // may be nil
 
 	// What the clients and the coordinator do not keep.
-	runs   map[event.Consumer]*client.Member
+	groups map[event.Consumer]string // of each member
 	read   map[event.Consumer][]readRecord
 	topics map[string][]string // by group: those that its members have read
 }
@@ -32,7 +31,7 @@ type readRecord struct {
 
 func newProbe(o Options) *probe {
 	s := &probe{Session: New(o), unwatched: New(Options{Thai: o.Thai, Unwatched: true}),
-		runs: map[event.Consumer]*client.Member{}, read: map[event.Consumer][]readRecord{},
+		groups: map[event.Consumer]string{}, read: map[event.Consumer][]readRecord{},
 		topics: map[string][]string{}}
 	s.config.Observe = func(e event.Event) {
 		if s.note(e); s.onEvent != nil {
@@ -45,13 +44,13 @@ func newProbe(o Options) *probe {
 
 func (s *probe) note(e event.Event) {
 	switch what := e.What.(type) {
-	case event.MemberEvent:
-		if all := s.pool.Members(); what.Kind == event.MemberStarted {
-			s.runs[what.Member] = all[len(all)-1]
+	case event.ConsumerStarted:
+		if what.IsMember {
+			s.groups[what.Consumer] = what.Group
 		}
 	case event.Subscribed:
-		if m := s.runs[what.Consumer]; m != nil {
-			s.topics[m.Group] = append(s.topics[m.Group], what.Topic)
+		if group, ok := s.groups[what.Consumer]; ok {
+			s.topics[group] = append(s.topics[group], what.Topic)
 		}
 	case event.Polled:
 		for r := range what.Fetch.Records(what.Position) {
@@ -112,6 +111,8 @@ func CheckModelOf(script string) error {
 	}
 	return s.checkExpectations()
 }
+
+func (s *Session) inStepMode() *stepMode { return s.mode.(*stepMode) }
 
 func errorsOf(s *Session) (text string) {
 	for _, e := range s.Errors {

@@ -14,6 +14,7 @@ import (
 
 // query is one name of an expect command, as a question to the model.
 type query struct {
+	rules   expectRules
 	model   *model.Model
 	last    *results
 	command *command
@@ -153,21 +154,33 @@ func (q *query) ofSends() (string, error) {
 			q.values(records)
 		}
 	}
-	if q.model.Settings.KafkaMode { // the records of a batch are of many sends
-		all := q.model.Records()
-		for i, r := range all {
-			if q.operations++; q.selectsRecord(r) {
-				add(r.Batch, all[i:i+1])
-			}
-		}
-		return q.list.String(), nil
-	}
-	for _, b := range q.model.Batches() {
-		if q.operations++; q.selects(b.Partition) {
-			add(b, b.Records)
-		}
-	}
+	q.rules.eachSent(q, add)
 	return q.list.String(), nil
+}
+
+// sentVisitor takes records of one batch. The batch is nil if they have not been sent in one.
+type sentVisitor func(b *model.Batch, records []*model.Record)
+
+// eachBatch visits the selected records by the batch, for producers whose batches each belong to
+// one send.
+func (q *query) eachBatch(visit sentVisitor) {
+	for _, b := range q.model.Batches() {
+		q.operations++
+		if q.selects(b.Partition) {
+			visit(b, b.Records)
+		}
+	}
+}
+
+// eachRecord visits the selected records one by one, for producers whose batches mix many sends.
+func (q *query) eachRecord(visit sentVisitor) {
+	all := q.model.Records()
+	for i, r := range all {
+		q.operations++
+		if q.selectsRecord(r) {
+			visit(r.Batch, all[i:i+1])
+		}
+	}
 }
 
 func (q *query) spendOnLogs(p *model.Partition) {
@@ -224,10 +237,8 @@ func (q *query) ofConsumer() (text string, why unknown) {
 	case "position":
 		if c.Owns(p) {
 			return itoa(c.Position(p)), why
-		} else if c.IsMember || q.model.Settings.KafkaMode {
-			return "", unknown{notOwner: c.Name}
 		}
-		return "", unknown{needs: "poll --topic " + p.Topic.Name}
+		return "", q.rules.noPosition(c, p)
 	case "group-state":
 		return string(g.State), why
 	case "generation":

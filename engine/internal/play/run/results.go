@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/producer"
@@ -16,7 +16,7 @@ const noError = "NONE"
 
 // results is what the script's clients have got from their last requests, which may still end.
 type results struct {
-	send    *client.Send    // nil before the first
+	send    *step.Send      // nil before the first
 	batches []*sim.Batch    // of that send or its resend, by partition
 	records []*model.Record // of the last send in Kafka mode, instead of those two
 	fetches []fetchResult   // of the last fetch or poll
@@ -24,7 +24,7 @@ type results struct {
 
 	fetchIsLast bool
 	clientError string              // of a commit, a poll without a fetch, or deliver
-	call        *client.Call        // of a transactional producer, unless there is a clientError
+	call        *step.Call          // of a transactional producer, unless there is a clientError
 	polledNone  bool                // the last poll had no partition to fetch from
 	revoked     []event.MemberEvent // during the last rebalance or poll
 }
@@ -36,7 +36,7 @@ type fetchResult struct {
 	lists map[string]string // see list
 }
 
-func (r *results) sent(s *client.Send, batches []*sim.Batch) {
+func (r *results) sent(s *step.Send, batches []*sim.Batch) {
 	r.send, r.batches, r.fetchIsLast, r.clientError, r.call = s, batches, false, "", nil
 }
 
@@ -50,7 +50,7 @@ func (r *results) fetched(f *event.Fetch, end int64) {
 	r.fetchIsLast, r.clientError, r.call = true, "", nil
 }
 
-func (r *results) called(call *client.Call, err error) error {
+func (r *results) called(call *step.Call, err error) error {
 	r.call, r.clientError = call, ""
 	return err
 }

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/narration"
@@ -21,26 +20,26 @@ type language struct{ words narration.Language }
 
 func (l language) say(m message, args ...any) string { return l.words.Format(m, args...) }
 
-// runner carries out commands. It acts through the cluster and the clients, and takes what it needs
-// to know from the model.
+// runner is what the commands of both modes share. A command acts on the cluster, and takes what it
+// needs to know from the model.
 type runner struct {
 	language
 	model   *model.Model
 	out     *transcript.Writer // nil if nobody watches, as is watcher
 	watcher *kafkanote.Watcher
 
-	given    meta.Given // by config
-	config   sim.Config
-	cluster  *sim.Cluster // nil until the first command after config
-	pool     *client.Pool
-	faults   int   // the rules in force
-	events   int   // observed so far
-	maxBytes int64 // see Options
-	ahead    foresight
+	given  meta.Given // by config
+	config sim.Config
 
-	// The latest run of each name.
-	producers map[string]*client.Producer
-	consumers map[string]*client.Consumer
+	// These are nil until the first command after config.
+	mode    mode
+	table   map[string]action // the commands of that mode, by name
+	cluster *sim.Cluster
+
+	maxBytes   int64 // see Options
+	events     int   // observed so far
+	eventLimit int64 // 0 for none
+	ahead      foresight
 
 	targets []*model.Log // what the running command acts on; none for config
 	last    results
@@ -58,15 +57,12 @@ func (s *runner) configure(c *command) *Error {
 // perform runs a command whose targets are set, and lets the cluster react.
 func (s *runner) perform(c *command) *Error {
 	s.out.Acting(s.targets)
-	if err := s.action(c).run(s, c); err != nil {
+	if err := s.table[c.Name()].run(c); err != nil {
 		s.cluster.Pause()
 		return err
 	}
 	s.out.Acted()
-	var err error
-	if c.Name() != "wait" || !s.config.Settings.KafkaMode { // where two waits must equal their sum
-		err = s.cluster.Settle()
-	}
+	err := s.mode.settle(c)
 	s.cluster.Pause()
 	s.out.Settled()
 	return s.failure(c, err)
@@ -121,3 +117,9 @@ func (s *runner) knows(option, name string) bool {
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
+
+// loadIn returns how many records the loads send in some time.
+func (s *runner) loadIn(ms int64) int64 {
+	_, rate := s.mode.loads()
+	return (ms/1000*rate + ms%1000*rate/1000) / event.RateScale
+}

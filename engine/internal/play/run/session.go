@@ -1,5 +1,9 @@
 // Package run plays a scenario: its commands (commands.go), its expectations (query.go), and a
-// lesson's goal and rules. Package scenario is its released face.
+// lesson's goal and rules. Package scenario is its released API.
+//
+// A Session chooses its mode once (mode.go). The files whose names begin with step or kafka turn
+// that mode's commands into calls of package step or kafka. The session applies each event of the
+// cluster to the model, and passes it to the views (Session.observe).
 package run
 
 import (
@@ -7,7 +11,6 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
@@ -83,14 +86,25 @@ func New(o Options) *Session {
 	if o.MaxBytes <= 0 || o.MaxBytes > MaxBytes {
 		o.MaxBytes = MaxBytes
 	}
-	words, m := narration.Language{Thai: o.Thai}, model.New()
+	words := narration.Language{Thai: o.Thai}
 	s := &Session{options: o, Parser: syntax.NewParser(words)}
-	s.runner = runner{language: language{words}, model: m, given: meta.Given{}, maxBytes: o.MaxBytes,
-		producers: map[string]*client.Producer{}, consumers: map[string]*client.Consumer{},
-		config: sim.Config{NowMs: sim.StartMs, Observe: s.observe, Settings: meta.Defaults(meta.Scenario),
-			MaxWork: workFactor * o.MaxBytes, MaxOperations: maxOperations}}
-	if m.Apply(event.Event{TimeMs: sim.StartMs, What: event.Paused{}}, nil); !o.Unwatched {
-		s.out, s.watcher = transcript.New(m, words, o.JSON, o.MaxBytes), kafkanote.New(m, words)
+	s.runner = runner{
+		language: language{words},
+		model:    model.New(),
+		given:    meta.Given{},
+		maxBytes: o.MaxBytes,
+		config: sim.Config{
+			NowMs:         sim.StartMs,
+			Observe:       s.observe,
+			Settings:      meta.Defaults(meta.Scenario),
+			MaxWork:       workFactor * o.MaxBytes,
+			MaxOperations: maxOperations,
+		},
+	}
+	s.model.Apply(event.Event{TimeMs: sim.StartMs, What: event.Paused{}}, nil) // sets its clock
+	if !o.Unwatched {
+		s.out = transcript.New(s.model, words, o.JSON, o.MaxBytes)
+		s.watcher = kafkanote.New(s.model, words)
 		if o.Playground {
 			s.out.AllowAmending()
 		}
@@ -148,7 +162,7 @@ func (s *Session) RunLine(line string) (string, *Error) {
 // with the next one.
 //
 // Errors: only failures of the simulation.
-func (s *Session) Wait(ms int64) error { return s.cluster.Wait(ms) }
+func (s *Session) Wait(ms int64) error { return s.mode.advance(ms) }
 
 // Run runs a command and adds it to the output. It returns the error that ends a script, if any;
 // a failed expectation does not.
@@ -163,7 +177,8 @@ func (s *Session) begin(c *command) {
 	if s.options.Story || s.options.Goal != "" {
 		s.commands = append(s.commands, c)
 	}
-	if s.out.Begin(c); s.out != nil {
+	s.out.Begin(c)
+	if s.out != nil {
 		s.Notes = append(s.Notes, s.Parser.Notes(c, s.knows)...)
 	}
 }
@@ -200,7 +215,11 @@ func (s *Session) execute(c *command) *Error {
 		return s.failure(c, err)
 	}
 	if err := s.whyNot(c); err != nil {
-		s.noteRefusedElection(c)
+		noteRefusal := s.table[c.Name()].noteRefusal
+		if noteRefusal != nil && s.watcher != nil {
+			noteRefusal()
+			s.addKafkaNotes(c)
+		}
 		return err
 	}
 	err := s.perform(c)
@@ -215,24 +234,20 @@ func (s *Session) start() error {
 	if s.cluster != nil {
 		return nil
 	}
-	if s.config.Settings.KafkaMode {
-		s.config.MaxOperations = max(maxOperations, s.scaled(maxKafkaOperations))
-	}
-	s.cluster = sim.New(s.config)
-	s.pool = client.PoolOf(s.cluster)
-	err := s.cluster.Start()
+	s.chooseMode()
+	err := s.mode.start()
 	s.cluster.Pause()
 	s.story.Begin(s.model)
 	return err
 }
 
-// observe gets every event of the cluster.
+// observe applies an event of the cluster to the model, and passes it to the views.
 func (s *Session) observe(e event.Event) {
 	s.events++
 	if runtime.GOARCH == "wasm" && !s.options.CallerYields && s.events%yieldEvery == 0 {
 		runtime.Gosched()
 	}
-	if s.hasTooManyEvents() && s.cluster != nil || s.hasRunLimit && s.isTooBusyToRun() {
+	if s.hasTooManyEvents() || s.hasRunLimit && s.isTooBusyToRun() {
 		s.cluster.Abandon()
 	}
 	s.story.Before(e)
@@ -245,28 +260,26 @@ func (s *Session) observe(e event.Event) {
 		return
 	}
 	s.watcher.Observe(e)
-	if s.out.Observe(e); s.out.Overflowed() && s.cluster != nil {
+	s.out.Observe(e)
+	if s.out.Overflowed() && s.cluster != nil {
 		s.cluster.Abandon()
 	}
 }
 
+func (s *runner) hasTooManyEvents() bool {
+	return s.eventLimit > 0 && int64(s.events) > s.eventLimit
+}
+
+// checkLimits returns an error if the command has taken the session past a limit.
 func (s *Session) checkLimits(c *command) *Error {
-	most := s.options.MaxBytes
-	isFull := func(b *model.Broker) bool { return b.LogBytes() > most }
-	switch {
-	case s.cluster == nil:
-	case slices.ContainsFunc(s.model.Brokers, isFull):
-		return s.impossible(c, errLogSize, syntax.SizeText(most))
-	case s.hasTooManyEvents():
-		return s.impossible(c, errEvents, s.scaled(maxEvents))
-	case s.config.Settings.KafkaMode && s.cluster.Exhausted():
-		return s.impossible(c, errBusy)
-	case s.cluster.Work() > s.config.MaxWork:
-		return s.impossible(c, errWork, syntax.SizeText(s.config.MaxWork))
-	case s.cluster.Operations() > s.config.MaxOperations:
-		return s.impossible(c, errOperations, s.config.MaxOperations/1e6)
+	if s.cluster == nil {
+		return nil
 	}
-	return nil
+	isFull := func(b *model.Broker) bool { return b.LogBytes() > s.maxBytes }
+	if slices.ContainsFunc(s.model.Brokers, isFull) {
+		return s.impossible(c, errLogSize, syntax.SizeText(s.maxBytes))
+	}
+	return s.mode.exceededLimit(c)
 }
 
 // addKafkaNotes gives the step those that its command has led to.
@@ -280,17 +293,4 @@ func (s *Session) addKafkaNotes(c *command) {
 	if all != nil {
 		s.out.Field("kafkaNotes", all)
 	}
-}
-
-// noteRefusedElection covers an elect that is told to add --unclean, where Kafka would not need it.
-func (s *Session) noteRefusedElection(c *command) {
-	if c.Name() != "elect" || s.watcher == nil || s.config.Settings.KafkaMode {
-		return
-	}
-	for _, r := range s.targets {
-		if !r.Partition.ISR.Has(r.ID) {
-			s.watcher.Electing(r, false)
-		}
-	}
-	s.addKafkaNotes(c)
 }

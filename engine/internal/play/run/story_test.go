@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/view/storytest"
 )
@@ -44,12 +43,12 @@ func truthOf(s *probe) (all truth) {
 			replicaFacts(r, id, fact)
 		}
 	}
-	for _, c := range s.consumers {
-		for p, position := range positionsOf(c) {
+	for _, c := range s.inStepMode().consumers {
+		for p, position := range c.Positions {
 			fact("consumer", "consumer:"+c.Name, c.Group, p.Name(), position,
 				committedOffset(s.Session, c.Group, p))
 		}
-		read, polled := s.read[c.Consumer], private[[]batch.NewRecord](c, "polled")
+		read, polled := s.read[c.Self()], c.Polled
 		for i, r := range read[len(read)-len(polled):] {
 			fact("polled", "consumer:"+c.Name, r.partition, r.Offset, string(polled[i].Value))
 		}

@@ -30,7 +30,8 @@ func statesOf(told storytest.Story) func(func(int, storytest.State) bool) {
 
 // expected returns what expect compares a name with, unless it has no answer.
 func expected(s *Session, name string) (string, bool) {
-	q := query{model: s.model, command: s.commands[0], at: s.model.Partitions[0].Leader, name: name,
+	q := query{rules: kafkaExpectations,
+		model: s.model, command: s.commands[0], at: s.model.Partitions[0].Leader, name: name,
 		limit: 1 << 30}
 	text, why, err := q.answer()
 	return text, err == nil && why == unknown{}

@@ -39,7 +39,7 @@ func groupFacts(s *probe, fact func(...any)) {
 			}
 		}
 	}
-	for _, c := range s.consumers {
+	for _, c := range s.inStepMode().consumers {
 		if m, generation := c.Member, any(nil); m != nil {
 			if m.Generation >= 0 {
 				generation = m.Generation

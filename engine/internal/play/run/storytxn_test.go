@@ -45,13 +45,13 @@ func transactionFacts(s *Session, fact func(...any)) {
 			}
 		}
 	}
-	for _, p := range s.producers {
+	for _, p := range s.inStepMode().producers {
 		if t := p.Txn; t != nil && t.ID != txn.NoProducer.ID {
 			fact("producer", "producer:"+p.Name, t.ID, t.Epoch, t.Phase == event.InTransaction,
 				t.Phase == event.Abortable, t.Phase == event.Fatal)
 		}
 	}
-	fact("held", s.cluster.Delayed())
+	fact("held", s.inStepMode().step.Delayed())
 }
 
 // transactionFactsOf returns the facts of transactionFacts, from the story.
@@ -101,7 +101,7 @@ func (w *scriptWriter) nextInTransaction(s *Session) string {
 	level := w.one("", " --isolation read_committed", " --isolation read_committed")
 	call := w.one(send, send+fault, end, end+fault, end+" --crash-after "+w.one("prepare", "marker"),
 		"txn offsets"+from+fault)
-	switch t := s.producers[name].Txn; {
+	switch t := s.inStepMode().producers[name].Txn; {
 	case t == nil || t.Phase == event.Fatal:
 		call = start
 	case t.Phase == event.Ready:

@@ -16,12 +16,29 @@ import (
 	"kaenlog/engine/internal/text/narration"
 )
 
-func TestEveryCommandHasARunnerAndEveryRunnerACommand(t *testing.T) {
-	all := maps.Clone(actions)
-	maps.Copy(all, kafkaActions)
-	got, want := slices.Sorted(maps.Keys(all)), slices.Sorted(slices.Values(syntax.CommandNames()))
-	if !slices.Equal(got, want) {
-		t.Errorf("commands.go has %v, but the command table has %v", got, want)
+func TestEachModeRunsExactlyTheCommandsThatItParses(t *testing.T) {
+	configs := map[string]string{"stepmode.go": "", "kafkamode.go": "config mode=kafka\n"}
+	for file, config := range configs {
+		s := Play([]byte(config+"wait 0"), Options{Unwatched: true})
+		unparsed := maps.Clone(s.table)
+		for _, name := range syntax.CommandNames() {
+			_, err := s.Parser.Fork().Line(name)
+			if err != nil && err.OtherMode {
+				continue
+			}
+			delete(unparsed, name)
+			if s.table[name].run == nil {
+				t.Errorf("add %s to the actions in %s, or to sharedActions", name, file)
+			}
+		}
+		for name := range unparsed {
+			t.Errorf("%s runs %s, which package syntax does not accept in that mode", file, name)
+		}
+		for name := range s.mode.actions() {
+			if _, isShared := s.sharedActions()[name]; isShared {
+				t.Errorf("%s is in both %s and sharedActions: remove one of them", name, file)
+			}
+		}
 	}
 }
 
@@ -64,8 +81,10 @@ func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 }
 
 func TestEveryCommandHasAnOrdinaryUseThatRuns(t *testing.T) {
-	unused := maps.Clone(actions)
-	maps.Copy(unused, kafkaActions)
+	unused := map[string]bool{}
+	for _, name := range syntax.CommandNames() {
+		unused[name] = true
+	}
 	for _, start := range []string{"", "config replicas=2\nsend k=a\nsend b --delay\ncrash B\n",
 		"send a\ncrash\n", "producer p --transactional\nconsumer a --group g\nconsumer b --group g\n" +
 			"rebalance\nfreeze b\n", "config replicas=2\n", "config mode=kafka\nconsumer a\n"} {

@@ -110,9 +110,6 @@ func (s *runner) unknownName(c *command, starter, name string, unknown, meant me
 func (s *runner) target() *model.Log { return s.targets[0] }
 
 func (s *runner) canChangeTopic(c *command, _ *model.Log) *Error {
-	if !s.cluster.CanPlace() {
-		return s.impossible(c, errCannotPlace)
-	}
 	metadata, added := s.model, c.Number("partitions", 1)
 	if t := metadata.Topic(c.Get("NAME").Text); t != nil {
 		if overrides := topicOverrides(c); len(overrides) > 0 {

@@ -13,8 +13,8 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/isolation"
+	"kaenlog/engine/internal/play/kafka"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/view/model"
@@ -44,19 +44,25 @@ func (s *probe) compareModel() error {
 		d.compare(p.Name(), "leader, epoch, ISR and ELR", []any{leader, got.Epoch, got.ISR, got.ELR},
 			[]any{p.Leader, p.Epoch, p.ISR, p.ELR})
 		for _, n := range s.cluster.Nodes() {
-			id, l := n.Name+"/"+p.Name(), got.Replicas[n.ID]
-			if d.ofLog(id, l, n.Replica(p)); s.model.Settings.KafkaMode && n.Serving() {
-				d.compare(id, "own view and stopping", []any{l.Knows, l.Stopping},
-					[]any{n.Knows(p), n.Stopping()})
-			}
+			d.ofLog(n.Name+"/"+p.Name(), got.Replicas[n.ID], n.Replica(p))
 		}
 	}
 	for name := range s.topics {
 		d.ofGroup(s.Session, name, s.model.Group(name))
 	}
-	for name, c := range s.consumers {
-		if !c.IsMember || s.model.Settings.KafkaMode {
+	switch mode := s.mode.(type) {
+	case *stepMode:
+		for name, c := range mode.consumers {
+			if !c.IsMember {
+				d.ofGroup(s.Session, c.Group, s.model.Consumer(name).Group)
+			}
+		}
+	case *kafkaMode:
+		for name, c := range mode.consumers {
 			d.ofGroup(s.Session, c.Group, s.model.Consumer(name).Group)
+		}
+		for _, b := range mode.kafka.Brokers() {
+			d.ofOwnView(s.model, b)
 		}
 	}
 	var transactions []model.Transaction
@@ -65,6 +71,18 @@ func (s *probe) compareModel() error {
 	}
 	d.compare("the coordinator", "transactions", transactions, s.cluster.Coordinator().Transactions())
 	return errors.Join(d...)
+}
+
+// ofOwnView compares what a serving broker believes.
+func (d *differences) ofOwnView(m *model.Model, b *kafka.Broker) {
+	if !b.Serving() {
+		return
+	}
+	for _, r := range b.Replicas() {
+		l := m.Log(b.Name, r.Partition.Name())
+		d.compare(b.Name+"/"+r.Partition.Name(), "own view and stopping", []any{l.Knows, l.Stopping},
+			[]any{r.Known(), b.Stopping()})
+	}
 }
 
 func (d *differences) ofLog(id string, l *model.Log, r *sim.Replica) {
@@ -152,10 +170,6 @@ func (d *differences) ofGroup(s *Session, name string, g *model.Group) {
 
 func committedOffset(s *Session, group string, p *meta.Partition) int64 {
 	return s.cluster.Coordinator().Committed(group, p).Offset
-}
-
-func positionsOf(c *client.Consumer) map[*meta.Partition]int64 {
-	return private[map[*meta.Partition]int64](c, "positions")
 }
 
 // segmentsOf lists a replica's .log files, and asks the disk how much of each is durable.

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
@@ -31,7 +31,7 @@ type txnHistory struct {
 	delays bool
 
 	names   []string
-	current map[*client.Transactor]*txnModel
+	current map[*step.Transactor]*txnModel
 	all     []*txnModel
 	owner   map[string]*txnModel      // by value; nil for a plain producer's
 	noted   map[*meta.Partition]int64 // the offset up to which committed is known
@@ -40,7 +40,7 @@ type txnHistory struct {
 
 	// Each txn offsets has a position of its own, which is its index here.
 	offsetOwners []*txnModel
-	sending      map[*client.Transactor]int64
+	sending      map[*step.Transactor]int64
 	sentOffsets  []int64 // those that were accepted, in that order
 	lateOffsets  bool    // so the order in the log may be another
 }
@@ -59,7 +59,7 @@ func (h *txnHistory) watch(e event.Event) {
 		}
 	case event.Call:
 		h.counts[fmt.Sprintf("%s gets %s", e.Kind, e.Outcome())]++
-		p := h.producers[e.Name].Txn
+		p := h.inStepMode().producers[e.Name].Txn
 		switch t := h.current[p]; {
 		case e.Awaits != "":
 		case e.Err != kerr.None && e.Kind == event.CallCommit && !e.Sent && t != nil:
@@ -105,15 +105,15 @@ func (h *txnHistory) sendValues(name string, t *txnModel, fault string) {
 			t.values = append(t.values, value)
 		}
 	}
-	p, before := pick(c, h.cluster.Metadata().Partitions()...), len(h.pool.Sends())
+	p, before := pick(c, h.cluster.Metadata().Partitions()...), len(h.inStepMode().step.Sends())
 	h.do("%s --from %s %s %s", command, name, pick(c, "--topic "+p.Topic.Name, naming(p)), fault)
-	if t != nil && len(h.pool.Sends()) > before {
-		t.sends = append(t.sends, len(h.pool.Sends()))
+	if t != nil && len(h.inStepMode().step.Sends()) > before {
+		t.sends = append(t.sends, len(h.inStepMode().step.Sends()))
 	}
 }
 
 func (h *txnHistory) producerStep(name string) {
-	c, p := h.clusterHistory, h.producers[name].Txn
+	c, p := h.clusterHistory, h.inStepMode().producers[name].Txn
 	t, drops := h.current[p], []string{"--drop ack", "--drop request"}
 	endFaults := append(drops, "--crash-after prepare", "--crash-after marker")
 	switch action := pick(c, "send", "commit", "send", "commit", "send", "abort", "offsets",
@@ -190,7 +190,7 @@ func (h *txnHistory) step() {
 	c := h.clusterHistory
 	switch action := pick(c, "producer", "producer", "deliver", "producer", "producer", "broker",
 		"producer", "repair", "producer", "broker", "producer", "repair", "other"); {
-	case action == "deliver" && h.cluster.Delayed() > 0:
+	case action == "deliver" && h.inStepMode().step.Delayed() > 0:
 		h.do("deliver")
 	case action == "broker":
 		h.brokerStep()
@@ -263,7 +263,7 @@ func (h *txnHistory) noteLog(p *meta.Partition) {
 
 func (h *txnHistory) checkOffset() int64 {
 	first := h.cluster.Leader().Partition
-	offset := committedOffset(h.Session, h.consumers["reader"].Group, first)
+	offset := committedOffset(h.Session, h.inStepMode().consumers["reader"].Group, first)
 	if offset >= 0 {
 		h.tookEffect(h.offsetOwners[offset], fmt.Sprint("the offset ", offset))
 	}
@@ -310,7 +310,7 @@ func runTxnHistory(t *rapid.T, version int, delays bool, counts map[string]int) 
 	c := &clusterHistory{probe: newProbe(Options{}), t: t,
 		committed: map[*meta.Partition]map[int64]entry{}}
 	h := &txnHistory{clusterHistory: c, delays: delays, counts: counts, owner: map[string]*txnModel{},
-		current: map[*client.Transactor]*txnModel{}, sending: map[*client.Transactor]int64{},
+		current: map[*step.Transactor]*txnModel{}, sending: map[*step.Transactor]int64{},
 		noted: map[*meta.Partition]int64{}}
 	h.onEvent = h.watch
 	// As in Kafka, a follower that is away for longer than delete.retention.ms can miss a marker.

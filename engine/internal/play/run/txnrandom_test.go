@@ -70,7 +70,7 @@ func TestRandomTransactionsPlayAlikeLineByLineAndEnd(t *testing.T) {
 			run(fmt.Sprint("expect --partition ", p.Index, " readable=", s.last.fetches[0].list("values"),
 				" last-stable=", offsets.End))
 		}
-		for _, p := range s.producers {
+		for _, p := range s.inStepMode().producers {
 			if p.Txn != nil && p.Txn.Waiting != nil {
 				t.Fatalf("seed %d: %s still waits after\n%s", seed, p.Name, s.Text())
 			}

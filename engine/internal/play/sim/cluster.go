@@ -1,22 +1,20 @@
-// Package sim is the driver that runs brokers in simulated time. It plays the network, the clock,
-// the disks and the power supply. Scenarios, demos and experiments all run on it. What a broker
-// does with a request is decided in package broker, and what a client does in package client.
+// Package sim simulates the machines of a cluster: the clock and its timers, the disks, the power
+// supply, and the nodes that run the brokers and the coordinator. It reports what happens on them
+// as events.
 //
-// In step mode a message takes no time, and the caller plays the controller. In Kafka mode timers
-// carry the messages, and run the controller, the followers and the brokers' background tasks.
-// A broker's rules for registration, ISR proposals and controlled shutdown are in this package too.
+// It does not decide how a message travels, when a follower fetches or who leads a partition.
+// Packages step and kafka do, each in its own way. They call this package, which calls them back
+// through Mode.
 //
-// Produce requests and responses cross the network as real frames. Nothing blocks and there are no
-// goroutines, so the same calls always give the same events and the same files.
+// Nothing blocks and there are no goroutines, so the same calls always produce the same events and
+// the same files.
 package sim
 
 import (
 	"errors"
-	"slices"
 
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
@@ -29,6 +27,7 @@ const (
 	StartMs         = 1700000000000 // where the clock usually starts
 	FirstProducerID = meta.FirstProducerID
 	Topic           = event.FirstTopic
+	ClientID        = "kaen-producer" // in every Produce request
 )
 
 // Config describes a cluster.
@@ -37,8 +36,11 @@ type Config struct {
 	Settings meta.Settings // the zero value is one broker with one partition
 	TopicID  [16]byte      // of Topic
 
-	// If positive, Wait, Replicate and waiting fetches give up when Work or Operations exceeds it.
+	// If positive, the cluster is Exhausted once Work or Operations exceeds its limit.
 	MaxWork, MaxOperations int64
+
+	// If positive, the operating system syncs a segment that has been dirty for this long.
+	WritebackMs int64
 
 	// Either or both may be nil. Trace gets only what is a trace.Event.
 	Trace   trace.Sink
@@ -51,44 +53,54 @@ type Config struct {
 	FS          vfs.FS      // replaces Disk; the node cannot crash then
 }
 
-// Cluster is the clock, the network, the brokers and their metadata.
+// Mode is what the machines need from the code that runs a cluster on them.
+type Mode interface {
+	// ConfigureBroker is called before each start of a broker. It sets the functions through which
+	// the broker asks about other machines.
+	ConfigureBroker(n *Node, cfg *broker.Config)
+
+	// BrokerPolled is called after each Node.Poll, unless the broker is down.
+	BrokerPolled(n *Node)
+
+	// BrokerHalted is called when a broker's process has ended, for whatever reason.
+	BrokerHalted(n *Node)
+
+	// PlacePartition may change the leader and the ISR of a new partition, before it is reported.
+	PlacePartition(p *meta.Partition)
+
+	// AssignRoles is called when a running broker has created the logs of new partitions.
+	AssignRoles(n *Node, partitions []*meta.Partition) error
+}
+
+// Cluster is the clock, the machines and the metadata of their topics.
 type Cluster struct {
-	Clients Clients // may be nil
+	cfg         Config
+	mode        Mode
+	metadata    *meta.Cluster
+	nodes       []*Node
+	coordinator *Coordinator // nil until it is needed
 
-	cfg       Config
-	nowMs     int64
-	metadata  *meta.Cluster
-	nodes     []*Node
-	messages  int       // sent so far
-	txnWrites int       // markers, and calls that have gone on after a wait
-	delayed   []delayed // oldest first
-	faults    fault.Set
+	nowMs  int64
+	timers timerQueue
 
-	coordinator *Coordinator    // nil until it is needed
-	controller  *controllerNode // nil in step mode
-
-	work, operations int64 // the latter without the calls of the disks that nodes still count
-	abandoned        bool
+	work       int64
+	operations int64 // without the file system calls that the nodes' disks still count
+	abandoned  bool
 
 	// The requests that a broker has kept waiting: how many still do, and those that have ended since
-	// the last Settle.
+	// the last Poll.
 	waitingProduces, waitingFetches int64
 	endedProduces                   []*Request
 	endedFetches                    []*Fetch
 
-	timers  timerQueue
-	brokers *Timer     // see runBrokers
-	untilMs int64      // the end of the current wait
-	changed []*Replica // since the last event that listed logs
+	messages int        // sent so far
+	changed  []*Replica // since the last event that listed logs
 }
 
-// New returns a cluster whose brokers are down. Its only topic is Topic.
-func New(cfg Config) *Cluster {
-	c := &Cluster{cfg: cfg, nowMs: cfg.NowMs, metadata: meta.NewCluster(cfg.Settings)}
-	c.brokers = c.NewTimer(BrokersTurn, c.runBrokers)
-	if cfg.Settings.KafkaMode {
-		c.controller = newControllerNode(c)
-	}
+// New returns a cluster whose brokers are down. Its only topic is Topic. New does not call the mode
+// yet.
+func New(cfg Config, mode Mode) *Cluster {
+	c := &Cluster{cfg: cfg, mode: mode, nowMs: cfg.NowMs, metadata: meta.NewCluster(cfg.Settings)}
 	c.Emit(nil, event.ClusterCreated{Settings: c.metadata.Settings})
 	for id := range replica.ID(c.metadata.Settings.Replicas) {
 		n := &Node{ID: id, Name: id.String(), cluster: c}
@@ -112,10 +124,10 @@ func New(cfg Config) *Cluster {
 	return c
 }
 
-// Metadata returns the topics and their partitions. Change them only through the Cluster.
+// Metadata returns the topics and their partitions. Add to them only through the Cluster.
 func (c *Cluster) Metadata() *meta.Cluster { return c.metadata }
 
-// Nodes returns the brokers, by ID.
+// Nodes returns the brokers' machines, by ID.
 func (c *Cluster) Nodes() []*Node { return c.nodes }
 
 // LeaderOf returns the replica that leads a partition, even if it is down. There must be one.
@@ -124,41 +136,17 @@ func (c *Cluster) LeaderOf(p *meta.Partition) *Replica { return c.nodes[p.Leader
 // Leader returns the leader of Topic's partition 0.
 func (c *Cluster) Leader() *Replica { return c.LeaderOf(c.metadata.Partitions()[0]) }
 
-// Settle lets the brokers act on what has changed: see broker.Broker.Poll. Each request that was
-// waiting and has ended is an event. Transactions then go as far as they can without replication.
+// Poll lets all brokers act on what has changed: see Node.Poll. It then reports each request that
+// was waiting and has ended.
 //
 // Errors: only failures of the simulation.
-func (c *Cluster) Settle() error {
-	err := c.poll()
-	for err == nil && c.coordinator.takeTurn() {
-		err = errors.Join(c.poll(), c.coordinator.err)
-	}
-	return err
-}
-
-func (c *Cluster) poll() (err error) {
+func (c *Cluster) Poll() (err error) {
 	c.work += produceWork*c.waitingProduces + fetchWork*c.waitingFetches
 	c.operations += pollOperations * int64(len(c.nodes)*len(c.metadata.Partitions()))
 	for _, n := range c.nodes {
-		err = errors.Join(err, n.poll())
+		err = errors.Join(err, n.Poll())
 	}
-	err = errors.Join(err, c.reportEndedProduces())
-	slices.SortFunc(c.endedFetches, func(a, b *Fetch) int { return a.sent.ID - b.sent.ID })
-	for _, f := range c.endedFetches {
-		c.answer(f)
-		f.leader.emit(event.FetchEnded{Fetch: f.Fetch})
-	}
-	c.waitingFetches -= int64(len(c.endedFetches))
-	c.endedFetches = nil
+	err = errors.Join(err, c.ReportEndedProduces())
+	c.answerEndedFetches()
 	return err
-}
-
-// Clients are those that act without a call of the driver, when the cluster gives them a turn.
-type Clients interface {
-	// Wake is called during a wait, whenever the brokers have acted.
-	Wake()
-	// Resume continues one call that can go on, and reports whether there was one.
-	Resume() bool
-	// Reconnect is called when the coordinator has lost its waiting requests.
-	Reconnect()
 }

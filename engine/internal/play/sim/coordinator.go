@@ -12,7 +12,6 @@ import (
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/vfs"
 )
 
@@ -34,11 +33,7 @@ type Coordinator struct {
 	joining event.Consumer            // whose JoinGroup is being handled
 	newID   string                    // that it has got
 
-	txns        *broker.TxnCoordinator // nil before StartTransactions
-	attempts    map[txn.Marker]*attempt
-	pending     map[string][]pendingOffset // by transactional id
-	interrupted bool                       // the power is about to fail, so it notes no marker
-	answered    []*Batch                   // whose producers have yet to hear of it
+	txns *broker.TxnCoordinator // nil before StartTransactions
 }
 
 // Coordinator returns the coordinator, or nil before StartCoordinator.
@@ -49,8 +44,7 @@ func (c *Cluster) Coordinator() *Coordinator { return c.coordinator }
 // Errors: only failures of the simulation.
 func (c *Cluster) StartCoordinator() (*Coordinator, error) {
 	if c.coordinator == nil {
-		coordinator := &Coordinator{cluster: c, disk: crashfs.New(), byID: map[string]event.Consumer{},
-			pending: map[string][]pendingOffset{}}
+		coordinator := &Coordinator{cluster: c, disk: crashfs.New(), byID: map[string]event.Consumer{}}
 		if err := coordinator.open(); err != nil {
 			return nil, err
 		}
@@ -69,7 +63,8 @@ func (c *Coordinator) open() (err error) {
 	return err
 }
 
-// Restart cuts the power, and starts the coordinator again.
+// Restart cuts the power, and starts the coordinator again. The requests that were waiting are
+// never answered.
 //
 // Errors: only failures of the simulation.
 func (c *Coordinator) Restart() error {
@@ -78,12 +73,6 @@ func (c *Coordinator) Restart() error {
 	c.disk = c.disk.Crash(nil)
 	if err := c.open(); err != nil {
 		return err
-	}
-	if c.cluster.Clients != nil {
-		c.cluster.Clients.Reconnect()
-		if c.cluster.metadata.Settings.KafkaMode {
-			c.cluster.Clients.Wake()
-		}
 	}
 	e := event.CoordinatorRestarted{Lost: c.waiting, Transactions: c.Transactions()}
 	c.waiting = 0
@@ -125,7 +114,7 @@ func (c *Coordinator) Await(sent Sent, handle func(respond func(event.Fate, any)
 		sent.Respond(fate, body)
 	})
 	if !answered {
-		sent.park()
+		sent.Park()
 	}
 }
 

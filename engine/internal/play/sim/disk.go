@@ -158,7 +158,7 @@ func (r *Replica) Damage(pos int64, data []byte) error {
 		e.SegmentContents = r.contents(r.Active(), false)
 		r.intact = e.Batches
 	}
-	r.emit(e)
+	r.Emit(e)
 	return err
 }
 

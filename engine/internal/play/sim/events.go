@@ -16,7 +16,11 @@ func (c *Cluster) Emit(p *meta.Partition, what any) { c.emit(nil, p, what) }
 // Pause brings the observer up to date. A driver calls it before it reads a view.
 func (c *Cluster) Pause() { c.Emit(nil, event.Paused{}) }
 
-func (r *Replica) emit(what any) { r.cluster.emit(r.Node, r.Partition, what) }
+// Emit reports an event of the broker that concerns no single partition.
+func (n *Node) Emit(what any) { n.cluster.emit(n, nil, what) }
+
+// Emit reports an event of the replica.
+func (r *Replica) Emit(what any) { r.cluster.emit(r.Node, r.Partition, what) }
 
 // emit reports an event with the state of the logs that have changed. No log may be locked.
 func (c *Cluster) emit(n *Node, p *meta.Partition, what any) {
@@ -76,9 +80,7 @@ func (r *Replica) markChanged(producers ...int64) {
 func (r *Replica) follow(e trace.Event) {
 	switch e := e.(type) {
 	case trace.Written:
-		if r.member != nil && r.writeback.index < 0 {
-			r.writeback.Set(r.cluster.nowMs + writebackMs)
-		}
+		r.scheduleWriteback()
 	case trace.Synced:
 		r.writeback.Stop()
 	case trace.Judged:

@@ -1,4 +1,4 @@
 package sim
 
-// For the tests that need package client, which imports this one.
+// For the tests that need package step, which imports this one.
 const FileOperations, WaitedBytes = fileOperations, waitedBytes

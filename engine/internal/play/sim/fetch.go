@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/isolation"
@@ -18,13 +20,15 @@ type Fetch struct {
 	request broker.Fetch
 }
 
-// Fetch sends a request to a partition's leader. If it is still Pending, Settle completes it.
+// Fetch reads from a partition's leader directly, without a client's connections or any latency.
+// If it is still Pending, Poll completes it.
 func (c *Cluster) Fetch(p *meta.Partition, request event.Fetch) *Fetch {
 	n := c.nodes[p.Leader]
 	f := &Fetch{Fetch: request, leader: n.Replica(p), broker: n.broker}
 	f.Broker, f.Partition, f.DeadlineMs = n.Name, p.Name(), c.nowMs+f.MaxWaitMs
 	from := event.Actor{Role: event.ConsumerRole, Name: f.Consumer}
-	if f.sent = c.Request(from, n.actor(), p, fateAt(n, false), f.Fetch); !n.Up() {
+	f.sent = c.Request(from, n.Actor(), p, n.ArrivalFate(), f.Fetch)
+	if !n.Up() {
 		return f
 	}
 	c.work += fetchWork
@@ -43,9 +47,23 @@ func (c *Cluster) Fetch(p *meta.Partition, request event.Fetch) *Fetch {
 	if f.State != event.Done {
 		f.State, n.fetches[f] = event.Pending, true
 		c.waitingFetches++
-		f.sent.park()
+		f.sent.Park()
 	}
 	return f
+}
+
+// HasEndedFetches reports whether the next Poll will answer a Fetch that has waited.
+func (c *Cluster) HasEndedFetches() bool { return c.endedFetches != nil }
+
+// answerEndedFetches answers the fetches that wait no longer, oldest first.
+func (c *Cluster) answerEndedFetches() {
+	slices.SortFunc(c.endedFetches, func(a, b *Fetch) int { return a.sent.ID - b.sent.ID })
+	for _, f := range c.endedFetches {
+		c.answer(f)
+		f.leader.Emit(event.FetchEnded{Fetch: f.Fetch})
+	}
+	c.waitingFetches -= int64(len(c.endedFetches))
+	c.endedFetches = nil
 }
 
 // answer ends a fetch that waits no longer: the broker reads its log, unless it has gone down or
@@ -57,7 +75,8 @@ func (c *Cluster) answer(f *Fetch) {
 		return
 	}
 	data := f.broker.Read(&f.request, nil)
-	if f.Batches = c.split(data); waited {
+	f.Batches = c.SplitBatches(data)
+	if waited {
 		c.operations += int64(len(data)) / waitedBytes
 	}
 	if len(f.Batches) > 0 { // the consumer skips the records before its offset
@@ -73,8 +92,8 @@ func (c *Cluster) answer(f *Fetch) {
 	f.sent.Respond(event.Delivered, f.Fetch)
 }
 
-// split returns the batches that were read from a log.
-func (c *Cluster) split(data []byte) (batches []batch.Batch) {
+// SplitBatches returns the batches that were read from a log.
+func (c *Cluster) SplitBatches(data []byte) (batches []batch.Batch) {
 	c.work += int64(len(data))
 	for len(data) > 0 {
 		size := batch.Batch(data).Size()

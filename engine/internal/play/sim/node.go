@@ -9,7 +9,6 @@ import (
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
-	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
@@ -24,26 +23,20 @@ var (
 type Node struct {
 	ID       replica.ID
 	Name     string
-	Isolated bool // see Isolate
+	Isolated bool // it is cut off from the other brokers, but not from clients
 
 	cluster  *Cluster
 	disk     *crashfs.FS // nil with Config.FS
 	fs       vfs.FS
 	replicas []*Replica // oldest first
 
+	powerCut    bool
 	crashedDisk *crashfs.FS // before the last crash: see process
 
 	// The running process; nil while down.
 	broker   *broker.Broker
 	produces map[*Request]bool // received, and not answered yet
 	fetches  map[*Fetch]bool   // waiting
-
-	// In Kafka mode.
-	member           *member // nil while down
-	runs             int     // of the process, so far
-	cleanEpoch       int64   // the broker epoch that its last clean stop has saved
-	cutOff, powerCut bool
-	onReset          []func() // end the clients' connections
 
 	current *Request // being appended
 
@@ -73,30 +66,19 @@ func (n *Node) Up() bool { return n.broker != nil }
 // Reachable reports whether the node can exchange fetches with other brokers.
 func (n *Node) Reachable() bool { return n.Up() && !n.Isolated }
 
-// Isolate cuts the node off from the other brokers, or reconnects it to them and to the controller.
-// Clients always reach it.
-func (n *Node) Isolate(isolated bool) { n.isolate(isolated, isolated && n.cutOff) }
+// Core returns the running broker, or nil. Each start creates a new one.
+func (n *Node) Core() *broker.Broker { return n.broker }
 
-// CutOff isolates the node from the controller too.
-func (n *Node) CutOff() { n.isolate(true, true) }
-
-func (n *Node) isolate(isolated, cutOff bool) {
-	c := n.cluster
-	if isolated == n.Isolated && cutOff == n.cutOff {
-		return
+// Poll lets the broker, if it runs, act on what has changed: see broker.Broker.Poll.
+func (n *Node) Poll() error {
+	if !n.Up() {
+		return nil
 	}
-	if n.member != nil && n.cutOff {
-		n.member.beat.Set(c.nowMs)
+	err := n.broker.Poll()
+	if n.Up() { // answering a request can trigger its Faults.CrashAfter
+		n.cluster.mode.BrokerPolled(n)
 	}
-	n.Isolated, n.cutOff = isolated, cutOff
-	c.emit(n, nil, event.Isolation{Isolated: isolated, FromController: cutOff})
-	for _, other := range c.nodes {
-		for _, r := range other.replicas {
-			if r.member != nil && r.fetcher == nil {
-				r.startFetching()
-			}
-		}
-	}
+	return err
 }
 
 // Replica returns the node's copy of a partition.
@@ -104,7 +86,7 @@ func (n *Node) Replica(p *meta.Partition) *Replica {
 	return n.replicas[slices.IndexFunc(n.replicas, func(r *Replica) bool { return r.Partition == p })]
 }
 
-// Replicas returns the node's copies of all partitions.
+// Replicas returns the node's copies of all partitions, by topic and index.
 func (n *Node) Replicas() (all []*Replica) {
 	for _, p := range n.cluster.metadata.Partitions() {
 		all = append(all, n.Replica(p))
@@ -112,8 +94,11 @@ func (n *Node) Replicas() (all []*Replica) {
 	return all
 }
 
-// Start starts the broker: see broker.Broker.Start. In a cluster of several, it has no roles until
-// Cluster.Rejoin.
+// ReplicasByAge returns the same replicas, oldest first. The caller must not change the list.
+func (n *Node) ReplicasByAge() []*Replica { return n.replicas }
+
+// Start starts the broker: see broker.Broker.Start. A broker that replicates has no roles until
+// Replica.ApplyRole.
 //
 // Errors: ErrUp; the broker's, and it stays down.
 func (n *Node) Start() error {
@@ -122,19 +107,28 @@ func (n *Node) Start() error {
 	}
 	c := n.cluster
 	var b *broker.Broker
-	b = broker.New(broker.Config{ID: n.ID, Metadata: c.metadata, FS: n.fs, NowMs: c.NowMs,
-		Trace: func(p *meta.Partition) trace.Sink { return process{n, b, p} },
-		Alive: n.mayJoinISR, Demo: c.cfg.Demo,
-		Transactions: broker.TxnHooks{Check: func(req txn.Check) []error { return n.check(b, req) }}})
+	cfg := broker.Config{
+		ID:       n.ID,
+		Metadata: c.metadata,
+		FS:       n.fs,
+		NowMs:    c.NowMs,
+		Trace:    func(p *meta.Partition) trace.Sink { return process{n, b, p} },
+		Demo:     c.cfg.Demo,
+	}
+	c.mode.ConfigureBroker(n, &cfg)
+	b = broker.New(cfg)
 	n.powerCut = false
-	c.emit(n, nil, event.Starting{})
-	n.broker, n.produces, n.fetches = b, map[*Request]bool{}, map[*Fetch]bool{}
+	n.Emit(event.Starting{})
+	n.broker = b
+	n.produces = map[*Request]bool{}
+	n.fetches = map[*Fetch]bool{}
 	err := b.Start()
 	if err != nil {
 		n.halt()
 	}
-	if err = errors.Join(err, n.listSegments()); n.Up() {
-		c.emit(n, nil, event.Started{})
+	err = errors.Join(err, n.listSegments())
+	if n.Up() {
+		n.Emit(event.Started{})
 	}
 	return err
 }
@@ -151,9 +145,24 @@ func (n *Node) Stop() error {
 	}
 	n.cluster.changed = slices.DeleteFunc(n.cluster.changed,
 		func(r *Replica) bool { return r.Node == n })
-	n.cluster.emit(n, nil, event.Stopped{})
-	n.resetConnections()
+	n.Emit(event.Stopped{})
 	return err
+}
+
+// Kill ends the broker's process at once. The machine keeps its page cache.
+//
+// Errors: ErrDown.
+func (n *Node) Kill() error {
+	if !n.Up() {
+		return ErrDown
+	}
+	n.halt()
+	n.releaseFiles()
+	for _, r := range n.replicas {
+		r.markChanged() // its high watermark falls back to the last checkpoint
+	}
+	n.Emit(event.Killed{})
+	return nil
 }
 
 // halt forgets the process. Its connections break, and its waiting requests are lost.
@@ -165,15 +174,10 @@ func (n *Node) halt() {
 	for f := range n.fetches {
 		c.endedFetches = append(c.endedFetches, f)
 	}
-	if n.member != nil {
-		for _, t := range n.member.timers {
-			t.Stop()
-		}
-		for _, r := range n.replicas {
-			r.fetcher, r.proposal = nil, nil
-		}
-	}
-	n.broker, n.member, n.produces, n.fetches = nil, nil, nil, nil
+	n.broker = nil
+	n.produces = nil
+	n.fetches = nil
+	c.mode.BrokerHalted(n)
 }
 
 // observe passes an event of the running broker on, and crashes around it if a request asked to.
@@ -181,7 +185,7 @@ func (n *Node) observe(p *meta.Partition, e trace.Event) {
 	r, reached := n.current, event.NoStage
 	if r != nil {
 		reached = r.stageEndedBy(p, e)
-		if r.faults.CrashAfter != event.NoStage && reached > r.faults.CrashAfter { // it was skipped
+		if r.Faults.CrashAfter != event.NoStage && reached > r.Faults.CrashAfter { // it was skipped
 			n.crashFor(r)
 			return
 		}
@@ -194,15 +198,15 @@ func (n *Node) observe(p *meta.Partition, e trace.Event) {
 	if step, ok := e.(trace.SwapStep); ok && step.Step == n.crashAfterSwapStep {
 		n.crashErr = n.Crash(0)
 	}
-	if reached != event.NoStage && reached != event.Answer && reached == r.faults.CrashAfter {
+	if reached != event.NoStage && reached != event.Answer && reached == r.Faults.CrashAfter {
 		n.crashFor(r)
 	}
 }
 
 func (n *Node) crashFor(r *Request) {
-	if r.faults.BeforeCrash != nil {
-		r.faults.BeforeCrash(n.disk)
+	if r.Faults.BeforeCrash != nil {
+		r.Faults.BeforeCrash(n.disk)
 	}
 	r.Crashed = true
-	r.err = errors.Join(r.err, n.Crash(r.faults.Keep))
+	r.err = errors.Join(r.err, n.Crash(r.Faults.Keep))
 }

@@ -38,15 +38,31 @@ func (n *Node) listSegments() (err error) {
 	return err
 }
 
+// Wipe replaces the disk by an empty one. The broker must be down.
+func (n *Node) Wipe() error {
+	n.mount(crashfs.New())
+	if err := n.listSegments(); err != nil {
+		return err
+	}
+	n.Emit(event.Wiped{})
+	return nil
+}
+
+// Powered reports whether the machine is on. It may be, even though its broker is down.
+func (n *Node) Powered() bool { return !n.powerCut }
+
+// CanCrash reports whether the node has a simulated disk, which Crash needs.
+func (n *Node) CanCrash() bool { return n.disk != nil }
+
 // Crash cuts the power. Of the unsynced changes, only the first keep bytes of each partition's
-// active segment survive. In Kafka mode, the process need not be running.
+// active segment survive. The broker need not be running.
 //
-// Errors: ErrDown; errors.ErrUnsupported with Config.FS.
+// Errors: ErrDown if the power is off already; errors.ErrUnsupported with Config.FS.
 func (n *Node) Crash(keep int64) error {
 	switch {
-	case n.powerCut, !n.Up() && n.cluster.controller == nil:
+	case n.powerCut:
 		return ErrDown
-	case n.disk == nil:
+	case !n.CanCrash():
 		return errors.ErrUnsupported
 	}
 	var choice crashfs.Choice
@@ -57,7 +73,7 @@ func (n *Node) Crash(keep int64) error {
 	n.powerCut = true
 	n.mount(n.disk.Crash(choice))
 	err := n.listSegments()
-	n.cluster.emit(n, nil, event.PowerCut{Keep: keep})
+	n.Emit(event.PowerCut{Keep: keep})
 	return err
 }
 

@@ -32,17 +32,14 @@ type Replica struct {
 	opened *event.Offsets      // the log's own offsets, without the broker's checkpoints
 	intact []event.StoredBatch // what the last Damage has left in the last segment
 
-	// In Kafka mode.
-	fetcher   *fetcher  // nil unless it follows
-	proposal  *proposal // likewise, unless it leads
-	writeback *Timer    // set while the log is dirty
+	writeback *Timer // see scheduleWriteback
 }
 
 // Leads reports whether the metadata names this replica as the leader.
 func (r *Replica) Leads() bool { return r.Partition.Leader == r.ID }
 
-// hosted returns the broker's partition, or nil while the broker is down.
-func (r *Replica) hosted() *broker.Partition {
+// Hosted returns the broker's partition, or nil while the broker is down.
+func (r *Replica) Hosted() *broker.Partition {
 	if !r.Up() {
 		return nil
 	}
@@ -51,7 +48,7 @@ func (r *Replica) hosted() *broker.Partition {
 
 // Log returns the open log, or nil while the broker is down.
 func (r *Replica) Log() *partition.Partition {
-	if p := r.hosted(); p != nil {
+	if p := r.Hosted(); p != nil {
 		return p.Log
 	}
 	return nil
@@ -74,7 +71,7 @@ func (r *Replica) Offsets() (event.Offsets, error) {
 		if err != nil {
 			return event.Offsets{}, err
 		}
-		if len(r.cluster.nodes) > 1 || r.cluster.controller != nil {
+		if r.cluster.metadata.Settings.Replicates() {
 			saved, err := replica.ReadCheckpoints(r.reader(), ".")
 			if err != nil {
 				return event.Offsets{}, err
@@ -140,7 +137,7 @@ func (r *Replica) Batches() ([]batch.Batch, error) {
 		defer log.Close()
 	}
 	data, err := log.FetchUncommitted(nil, offsets.Start, math.MaxInt)
-	return r.cluster.split(data), err
+	return r.cluster.SplitBatches(data), err
 }
 
 // Epochs returns the leader epoch cache of one of several brokers, also while it is down.
@@ -157,7 +154,7 @@ func (r *Replica) Lookup(offset int64) (segment.Lookup, error) {
 	}
 	r.cluster.work += r.Log().Size() // the most that it can read, also if it fails
 	found, err := r.Log().Lookup(offset)
-	r.emit(event.LookedUp{Offset: offset, Lookup: found, Failure: event.FailureOf(err)})
+	r.Emit(event.LookedUp{Offset: offset, Lookup: found, Failure: event.FailureOf(err)})
 	return found, err
 }
 
@@ -169,18 +166,16 @@ func (r *Replica) Sync() error { return r.run((*broker.Partition).Sync) }
 // Roll starts a new segment.
 func (r *Replica) Roll() error { return r.run((*broker.Partition).Roll) }
 
-// Retain runs one retention pass: see broker.Partition.Retain.
-func (r *Replica) Retain() error {
-	var deleted bool
+// Retain runs one retention pass: see broker.Partition.Retain. It returns the event for the caller
+// to emit.
+func (r *Replica) Retain() (event.Retained, error) {
+	var retained event.Retained
 	err := r.run(func(p *broker.Partition) error {
 		err := p.Retain()
-		deleted = r.mustList
+		retained.Deleted = r.mustList
 		return err
 	})
-	if err == nil && (deleted || r.member == nil) { // in Kafka mode, most passes find nothing
-		r.emit(event.Retained{Deleted: deleted})
-	}
-	return err
+	return retained, err
 }
 
 // Recover ends the start of a running broker's log. It truncates a damaged tail if asked to.
@@ -203,7 +198,8 @@ func (r *Replica) Recover(truncate bool) error {
 
 // Compact runs one cleaner pass: see broker.Partition.Compact. If crashAfter is one of
 // event.SwapSteps, the power fails after that step of the first swap, and the node is down.
-func (r *Replica) Compact(crashAfter string) error {
+// Compact returns the event for the caller to emit.
+func (r *Replica) Compact(crashAfter string) (event.Compacted, error) {
 	var report partition.CompactionReport
 	err := r.run(func(p *broker.Partition) (err error) {
 		r.crashAfterSwapStep, r.crashErr = crashAfter, nil
@@ -213,10 +209,7 @@ func (r *Replica) Compact(crashAfter string) error {
 		r.cluster.spendCompaction(report)
 		return errors.Join(err, r.crashErr)
 	})
-	if err == nil && (!report.Skipped || r.member == nil) {
-		r.emit(event.Compacted{CompactionReport: report})
-	}
-	return err
+	return event.Compacted{CompactionReport: report}, err
 }
 
 // run runs an operation of the broker that may remove or replace segments.
@@ -224,7 +217,7 @@ func (r *Replica) run(operation func(*broker.Partition) error) error {
 	if !r.Up() {
 		return ErrDown
 	}
-	err := operation(r.hosted())
+	err := operation(r.Hosted())
 	if r.mustList {
 		err = errors.Join(err, r.relist())
 	}

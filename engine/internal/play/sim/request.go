@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
@@ -11,10 +12,10 @@ import (
 	"kaenlog/engine/wire"
 )
 
-// Faults is what goes wrong with one request.
+// Faults is what goes wrong with one Produce request.
 type Faults struct {
-	DropRequest, DropAck bool
-	Delay                bool // alone: see Cluster.Deliver; the client gives up at once
+	// The code that carries the request applies these. Delay excludes the other two.
+	DropRequest, DropAck, Delay bool
 
 	// CrashAfter cuts the power when the first batch has passed a stage. If the request skips it, as
 	// a duplicate skips the write, the power fails before the next stage that it reaches.
@@ -27,23 +28,35 @@ type Faults struct {
 
 // Request is one Produce request, as both sides see it.
 type Request struct {
+	// The client sets these.
 	From          string // the client's name
 	Node          *Node  // the leader at the time
 	CorrelationID int32
 	Acks          int16
 	Batches       []*Batch
-	Frame         []byte // what the client sent; nil once the request waits
+	Frame         []byte // nil once the request waits
 	FrameSize     int
-	Response      []byte // the frame that it received in step mode, or nil
-	State         event.State
-	Crashed       bool  // Faults.CrashAfter has taken effect
-	Call          *Call // nil in step mode
+	Version       int16 // unless it is 0, the broker takes this API version instead of the frame's
+	Faults        Faults
 
-	faults  Faults
-	sent    Sent
-	timeout *Timer // nil if the client waits for no response
-	waits   bool   // the broker has kept it waiting
-	err     error  // a failure of the simulation
+	// The code that carries the request sets these.
+	Sent       Sent               // the request's message, once it has been reported
+	OnResponse func(frame []byte) // called when the broker answers; with acks=0 the frame is nil
+	OnWaitEnd  func()             // called when a request that has waited is Done or Lost
+	Response   []byte             // the frame, if it has been handed to the client
+
+	// The broker's node sets these.
+	State   event.State
+	Crashed bool  // Faults.CrashAfter has taken effect
+	waits   bool  // the broker has kept it waiting
+	err     error // a failure of the simulation
+}
+
+// Outgoing is a batch that a producer is going to send.
+type Outgoing struct {
+	ID        int // of its event.BatchCreated
+	Partition *meta.Partition
+	Records   batch.Batch
 }
 
 // Batch is the part of a Request for one partition.
@@ -51,15 +64,15 @@ type Batch struct {
 	*Request
 	Outgoing
 	event.Progress
-	Result wire.PartitionResponse // once Done; BaseOffset is -1 before
-	Hint   Leader                 // in Kafka mode: see Node.LeaderHint
+	Refusal error                  // if set, the broker answers with this error instead of appending
+	Result  wire.PartitionResponse // once Done; BaseOffset is -1 before
 }
 
 // Body returns the request as it is now.
 func (r *Request) Body() event.Produce {
 	body := event.Produce{From: r.From, Broker: r.Node.Name, CorrelationID: r.CorrelationID,
-		Acks: r.Acks, FrameSize: r.FrameSize, State: r.State, Late: r.IsLate(),
-		Delayed: r.sent.Fate == event.Delayed, Responded: r.Response != nil, Crashed: r.Crashed}
+		Acks: r.Acks, FrameSize: r.FrameSize, State: r.State, Late: r.Faults.Delay,
+		Delayed: r.Sent.Fate == event.Delayed, Responded: r.Response != nil, Crashed: r.Crashed}
 	for _, b := range r.Batches {
 		body.Batches = append(body.Batches, event.ProducedBatch{ID: b.ID, Progress: b.Progress,
 			Err: b.Result.Code, BaseOffset: b.Result.BaseOffset})
@@ -67,23 +80,27 @@ func (r *Request) Body() event.Produce {
 	return body
 }
 
-// end takes a request from its node. If it has waited, Settle or a timer reports it.
+// ReportHandled reports how far the request has got, after it has arrived or has been lost.
+func (r *Request) ReportHandled() {
+	r.Node.Emit(event.ProduceHandled{Produce: r.Body(), Fate: r.Sent.Fate})
+}
+
+// end removes a request from its node. If it has waited, ReportEndedProduces reports it later.
 func (r *Request) end(state event.State) {
 	r.State = state
 	delete(r.Node.produces, r)
-	if c := r.Node.cluster; r.waits {
-		if c.endedProduces = append(c.endedProduces, r); r.Call != nil {
-			c.After(0, c.reportEndedProduces)
-		}
-		if t := r.transactor(); t != nil {
-			t.InFlight--
-		}
+	if r.waits {
+		c := r.Node.cluster
+		c.endedProduces = append(c.endedProduces, r)
+		r.OnWaitEnd()
 	}
 }
 
-// reportEndedProduces reports the requests that wait no longer, oldest first.
-func (c *Cluster) reportEndedProduces() (err error) {
-	slices.SortFunc(c.endedProduces, func(a, b *Request) int { return a.sent.ID - b.sent.ID })
+// ReportEndedProduces reports the requests that wait no longer, oldest first. Poll calls it too.
+//
+// Errors: only failures of the simulation.
+func (c *Cluster) ReportEndedProduces() (err error) {
+	slices.SortFunc(c.endedProduces, func(a, b *Request) int { return a.Sent.ID - b.Sent.ID })
 	for _, r := range c.endedProduces {
 		err = errors.Join(err, r.err)
 		c.emit(r.Node, nil, event.ProduceEnded{Produce: r.Body()})
@@ -91,17 +108,6 @@ func (c *Cluster) reportEndedProduces() (err error) {
 	c.waitingProduces -= int64(len(c.endedProduces))
 	c.endedProduces = nil
 	return err
-}
-
-// IsLate reports whether the request was delayed, so that its client waits for no response.
-func (r *Request) IsLate() bool { return r.faults.Delay }
-
-// transactor returns the transactional producer that waits for the response, or nil.
-func (r *Request) transactor() *Transactional {
-	if len(r.Batches) == 0 || r.IsLate() {
-		return nil
-	}
-	return r.Batches[0].Txn
 }
 
 // stageEndedBy returns the stage whose end an event of a partition marks, or NoStage.

@@ -38,10 +38,15 @@ func (t *Timer) Set(atMs int64) {
 
 // Stop keeps the timer from firing.
 func (t *Timer) Stop() {
-	if t.index >= 0 {
+	if t.isSet() {
 		t.queue.remove(t)
 	}
 }
+
+// IsSetTo reports whether the timer is going to fire at this time.
+func (t *Timer) IsSetTo(atMs int64) bool { return t.isSet() && t.atMs == atMs }
+
+func (t *Timer) isSet() bool { return t.index >= 0 }
 
 func (t *Timer) isBefore(other *Timer) bool {
 	switch {

@@ -16,7 +16,6 @@ const (
 	fileOperations  = 12 // a call of a file system, with the engine's work around it
 	batchOperations = 4  // reading a batch
 	cleanOperations = 6  // compacting a record
-	timerOperations = 12 // a timer of Kafka mode
 	pollOperations  = 2  // a broker checking one partition's high watermark
 
 	replicaFetchOperations = 50 // a follower's request, the response and their events
@@ -30,9 +29,6 @@ const (
 // waitedBytes is how many bytes of a fetch that has waited count as an operation. Thousands of such
 // fetches can end together, and their results are all in memory then.
 const waitedBytes = 3
-
-// epochsPerOperation is how many entries of a leader epoch checkpoint count as an operation.
-const epochsPerOperation = 3
 
 // Work estimates the bytes sent, read and copied so far.
 func (c *Cluster) Work() int64 { return c.work }

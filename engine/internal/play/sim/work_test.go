@@ -20,7 +20,7 @@ func TestACompactionCountsEverySegmentEvenIfThePowerFails(t *testing.T) {
 			send(t, c, producer, partition.AcksLeader, sim.Faults{})
 		}
 		before := c.Operations()
-		if err := c.Leader().Compact(crashAfter); err != nil {
+		if _, err := c.Leader().Compact(crashAfter); err != nil {
 			t.Fatal(err)
 		}
 		if calls := (c.Operations() - before) / sim.FileOperations / segments; calls < 40 || calls > 90 {

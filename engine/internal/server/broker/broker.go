@@ -142,10 +142,8 @@ func (b *Broker) Start() (err error) {
 // Metadata returns what the broker knows about its cluster.
 func (b *Broker) Metadata() *meta.Cluster { return b.cfg.Metadata }
 
-// replicates reports whether the broker has to be told its roles. In Kafka mode, even one does.
 func (b *Broker) replicates() bool {
-	s := &b.cfg.Metadata.Settings
-	return s.Replicas > 1 || s.KafkaMode
+	return b.cfg.Metadata.Settings.Replicates()
 }
 
 // Partition returns the broker's copy of a partition, or nil if it is not open.

@@ -113,6 +113,10 @@ const (
 	KafkaScenario // takes all the settings of Scenario, and more
 )
 
+// Replicates reports whether brokers have to be told their roles, and keep checkpoints of their
+// high watermarks. In Kafka mode, even a single broker does.
+func (s *Settings) Replicates() bool { return s.Replicas > 1 || s.KafkaMode }
+
 // ScenarioDriver returns the driver of a scenario that has these settings.
 func (s *Settings) ScenarioDriver() Driver {
 	if s.KafkaMode {

@@ -1,0 +1,160 @@
+package run
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/play/kafka"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/option"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/kerr"
+)
+
+var (
+	errNoLeader = message{"{0} has no leader: restart a broker or elect --unclean, and wait",
+		"{0} ไม่มี leader ให้ restart broker หรือ elect --unclean แล้ว wait ก่อน"}
+	errControllerDown = message{"the controller is already down: restart controller starts it",
+		"controller ดับอยู่แล้ว เปิดใหม่ได้ด้วย restart controller"}
+	errRestartWhich = message{"{1} leads now, so name the broker: restart {0} or restart {1}",
+		"ตอนนี้ {1} เป็น leader ให้ระบุ broker ด้วย เช่น restart {0} หรือ restart {1}"}
+	errKillWhat = message{"kill takes a broker or a consumer: for {0}, write {1} {0}",
+		"kill ใช้ได้กับ broker หรือ consumer เท่านั้น สำหรับ {0} ให้เขียน {1} {0}"}
+	errNoProcess = message{
+		"there is no broker or consumer {0}: name one of {1}, or write kill alone for the leader of {2}",
+		"ไม่มี broker หรือ consumer ชื่อ {0} ให้เลือกจาก {1} หรือเขียนแค่ kill ถ้าหมายถึง leader ของ {2}"}
+	errKillWhich = message{"{0} is both a broker and a consumer: give the consumer another name",
+		"{0} เป็นชื่อของทั้ง broker และ consumer ให้ตั้งชื่อ consumer ใหม่"}
+)
+
+// broker returns the broker that the running command acts on.
+func (s *kafkaMode) broker() *kafka.Broker { return s.kafka.Brokers()[s.target().ID] }
+
+func (s *kafkaMode) canFetchFromLeader(c *command, l *model.Log) *Error {
+	if s.partition(l.Partition).Leader != l.ID {
+		return s.impossible(c, errNoLeader, l.Partition.Name)
+	}
+	if c.Has("--from") {
+		return cmp.Or(s.needLoop(c, l), s.canFetch(c, l))
+	}
+	return nil
+}
+
+func (s *kafkaMode) stop(c *command) *Error { return s.failure(c, s.broker().Shutdown()) }
+
+func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
+	name := c.Get("NAME").Text
+	switch {
+	case name == "":
+		return s.needUp(c, l)
+	case slices.ContainsFunc(s.model.Brokers, func(b *model.Broker) bool { return b.Name == name }):
+		return s.impossible(c, errKillWhich, name)
+	case s.consumers[name] != nil:
+	case name == syntax.Controller:
+		return s.impossible(c, errKillWhat, name, "crash")
+	case name == syntax.Coordinator:
+		return s.impossible(c, errKillWhat, name, "restart")
+	case s.model.Producer(name) != nil:
+		return s.impossible(c, errKillWhat, name, "load 0 --from")
+	case s.model.Group(name) == nil && option.Near(name, s.names("consumer")) == nil:
+		return s.impossible(c, errNoProcess, name, strings.Join(s.names("process"), ", "),
+			l.Partition.Name)
+	}
+	return s.needLoop(c, l)
+}
+
+func (s *kafkaMode) kill(c *command) *Error {
+	if name := c.Get("NAME"); name.Given() {
+		s.spendOnHeld(name.Text)
+		s.consumers[name.Text].Kill()
+		return nil
+	}
+	return s.failure(c, s.broker().Kill())
+}
+
+// canCrash allows a crash after stop or kill, since the machine still runs.
+func (s *kafkaMode) canCrash(c *command, l *model.Log) *Error {
+	switch isController := c.Broker().Text == syntax.Controller; {
+	case isController && !s.kafka.ControllerUp():
+		return s.impossible(c, errControllerDown)
+	case !isController && !s.broker().Powered():
+		return s.needUp(c, l)
+	}
+	return nil
+}
+
+func (s *kafkaMode) crash(c *command) *Error {
+	if c.Broker().Text == syntax.Controller {
+		s.kafka.CrashController()
+		return nil
+	}
+	return s.crashBroker(c)
+}
+
+// canRestart wants a name while a broker is down: the leader may no longer be the one meant.
+func (s *kafkaMode) canRestart(c *command, l *model.Log) *Error {
+	for _, b := range s.model.Brokers {
+		if !c.Broker().Given() && l.Up && (!b.Up || b.Stopping) && b != l.Broker {
+			return s.impossible(c, errRestartWhich, b.Name, l.Name)
+		}
+	}
+	return nil
+}
+
+func (s *kafkaMode) restart(c *command) *Error {
+	switch c.Broker().Text {
+	case syntax.Controller:
+		return s.failure(c, s.kafka.RestartController())
+	case syntax.Coordinator:
+		return s.failure(c, s.kafka.RestartCoordinator())
+	}
+	return s.failure(c, s.broker().Restart(c.Has("--blank")))
+}
+
+func (s *kafkaMode) canIsolate(c *command, l *model.Log) *Error {
+	if c.Has("--controller") {
+		return nil
+	}
+	return s.needBrokers(c, l)
+}
+
+func (s *kafkaMode) isolate(c *command) *Error {
+	if c.Has("--controller") {
+		s.broker().CutOff()
+	} else {
+		s.broker().Isolate()
+	}
+	return nil
+}
+
+// heal reconnects the named broker, or else all.
+func (s *kafkaMode) heal(c *command) *Error {
+	for _, b := range s.kafka.Brokers() {
+		if b == s.broker() || !c.Has("BROKER") {
+			b.Heal()
+		}
+	}
+	return nil
+}
+
+func (s *kafkaMode) canPlaceTopic(c *command, l *model.Log) *Error {
+	if !s.kafka.CanPlace() {
+		return s.impossible(c, errCannotPlace)
+	}
+	return s.canChangeTopic(c, l)
+}
+
+// elect leaves the first failure for expect. As for kafka-leader-election, a partition
+// that needs no election does not count, unless none needs one.
+func (s *kafkaMode) elect(c *command) *Error {
+	failure, otherwise := kerr.None, kerr.ElectionNotNeeded
+	for _, l := range s.targets {
+		code := s.kafka.ElectLeader(s.partition(l.Partition), c.Has("--unclean"))
+		if code != kerr.ElectionNotNeeded {
+			failure, otherwise = cmp.Or(failure, code), kerr.None
+		}
+	}
+	s.last.clientError = syntax.CodeName(cmp.Or(failure, otherwise))
+	return nil
+}
