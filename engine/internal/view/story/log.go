@@ -19,6 +19,7 @@ type log struct {
 	copies      map[model.Copy]*recordCopy
 	lost        map[model.Read]*recordCopy // a lost copy keeps its row until the record is back
 	unclaimed   entry                      // a placeholder for the changes of the current event
+	affected    []*record                  // the records whose fate the unclaimed changes may affect
 	isChanged   bool                       // the log is in logRows.changed
 	shownStable int64                      // the last stable offset without the unclaimed changes
 

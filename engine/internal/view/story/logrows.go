@@ -58,6 +58,20 @@ func (lr *logRows) claim(e *entry, l *log) {
 	e.records = append(e.records, l.unclaimed.records...)
 	l.unclaimed.records = l.unclaimed.records[:0]
 	l.shownStable = l.LastStable
+	for _, r := range l.affected {
+		r.touch()
+	}
+	l.affected = l.affected[:0]
+}
+
+// touch marks a record for review once the log's changes have been claimed. Any sooner, an earlier
+// entry about another replica could show what follows from them.
+func (lr *logRows) touch(l *log, r *record) {
+	if lr.target != nil {
+		r.touch()
+	} else {
+		l.affected = append(l.affected, r)
+	}
 }
 
 func (lr *logRows) hasUnclaimed() bool { return len(lr.changed) > 0 }
@@ -158,7 +172,7 @@ func (lr *logRows) OutcomeChanged(b *model.Stored) {
 	e, l := lr.destination(b.Log)
 	for _, c := range l.copiesOf(b) {
 		lr.tables.set(e, c.row(), "outcome", string(b.Outcome))
-		c.record.touch()
+		lr.touch(l, c.record)
 	}
 }
 
@@ -177,7 +191,7 @@ func (lr *logRows) OffsetsMoved(in *model.Log, was event.Offsets, wasStable int6
 		lr.updateCopy(c)
 		for _, ended := range c.Stored.Ends {
 			for _, r := range ended.Records {
-				lr.records.of(r).touch()
+				lr.touch(l, lr.records.of(r))
 			}
 		}
 	}
@@ -209,7 +223,7 @@ func (lr *logRows) updateCopy(c *recordCopy) {
 	holding := c.Holding()
 	if holding != c.holding {
 		c.holding = holding
-		c.record.touch()
+		lr.touch(l, c.record)
 	}
 }
 
@@ -232,7 +246,7 @@ func (lr *logRows) showLastStable(e *entry, l *log, from int64) {
 	to := l.LastStable
 	lr.tables.set(e, l.row(), "lastStable", to)
 	for _, c := range l.copiesBetween(from, to) {
-		c.record.touch()
+		lr.touch(l, c.record)
 	}
 	for _, p := range l.fetches {
 		if p.readsCommitted && !p.isOver && l.Up {

@@ -56,6 +56,18 @@ func TestALateLogStateGoesToTheLastEntryAboutThatLog(t *testing.T) {
 	}
 }
 
+func TestAnEntryOfAFollowerDoesNotShowALaterChangeOfTheLeader(t *testing.T) {
+	f := newFixture(t)
+	f.store("tea")
+	earlier := f.logs.add("fsync", f.leader().partition.replicas[1])
+	cause := f.logs.add("truncate", f.leader())
+	f.model.Apply(event.Event{What: event.Paused{}, Logs: emptyLog("A")}, f.logRows)
+	f.logs.settle()
+	if len(earlier.changes) > 0 || !bytes.Contains(cause.changes, []byte("tea is lost")) {
+		t.Errorf("got %s, and then %s", earlier.changes, cause.changes)
+	}
+}
+
 func TestAGroupsLagFollowsTheLog(t *testing.T) {
 	f := newFixture(t)
 	f.apply("", event.ConsumerStarted{Consumer: cook, Group: "g", Topic: "orders", IsMember: true})
