@@ -4,18 +4,14 @@
 //
 // Imports point to the right. The names in brackets are the folders of internal.
 //
-//	scenario → [play] run → client → sim ──┐  [server]
-//	                                       ├→ broker → meta, replica, delay → partition → segment
-//	kafkaapi ──────────────────────────────┘
+//	scenario → [play] run ─┬→ step ──┬→ client → sim ─┬→ [server] broker → partition → segment
+//	                       └→ kafka ─┘                │
+//	kafkaapi ─────────────────────────────────────────┘
 //
 // The broker owns topics, partitions and their replicas, producer ids, checkpoints, cleaning and
-// the requests that wait. A driver supplies a clock, a disk and a transport. sim simulates all
-// three, for scenarios and demos. kafkaapi decodes the requests of real clients, for klog serve.
-//
-// sim also holds some rules of a broker in a cluster: registration, heartbeats, ISR proposals,
-// controlled shutdown and the intervals of background tasks. Step mode and Kafka mode share the
-// broker, but each has its own code in run, client and sim for producing, fetching, heartbeats,
-// replication and elections.
+// the requests that wait. A driver supplies a clock, a disk and a transport. The packages of play
+// simulate all three, for scenarios and demos. kafkaapi decodes the requests of real clients, for
+// klog serve.
 //
 // Tests with real clients cover only what the drivers share. klog serve is a single broker, and
 // sets broker.Config.AsKafka. Replication, elections, the lessons' simpler rules and the simulated
@@ -23,6 +19,18 @@
 //
 // meta holds topics, settings and who leads each partition. replica makes a partition a leader or a
 // follower. delay is the queue of waiting Produce and Fetch requests.
+//
+// # Two modes
+//
+// A scenario runs in one of two modes, which run chooses once. In package step, commands send,
+// fetch, replicate and elect, and a message takes no time. The demos use it too. In package kafka,
+// timers run the Java clients, the followers and the controller. Neither imports the other. Both
+// build on sim, which has the clock, the disks and the nodes, and on client, which has what their
+// producers and consumers share.
+//
+// Only Kafka mode uses two state machines of server. controller registers brokers and elects
+// leaders. member is a broker's side of that: its registration, heartbeats, ISR proposals and
+// controlled shutdown.
 //
 // # The write path
 //
@@ -68,8 +76,9 @@
 //
 // The broker applies each topic's cleanup policy. partition.Partition.Retain deletes whole
 // segments, and Compact rewrites them: cleaner decides which records stay, and segment/swap.go
-// replaces the files. Followers fetch from their leader; sim carries those fetches. In step mode
-// a script elects the leaders. In Kafka mode controller does, and brokers learn of it by messages.
+// replaces the files. Followers fetch from their leader; step or kafka carries those fetches. In
+// step mode a script elects the leaders. In Kafka mode controller does, and brokers learn of it by
+// messages.
 //
 // # Consumer groups
 //
@@ -87,12 +96,12 @@
 //
 // # Scenarios
 //
-// syntax parses a script, and run executes its commands with the producers and consumers of client,
-// on sim. What happens is reported as the values of package event. From those, view/model builds
-// the logs, the groups and each record's fate. Expectations read that model, and so do
-// view/transcript, which writes the text, and view/story, which writes the messages and state
-// changes that a page draws, for scenarios and demos alike. scenario is the public API over them.
-// In Kafka mode, report picks the news out of the events for both.
+// syntax parses a script, and a run.Session executes its commands. What happens is reported as the
+// values of package event. The session applies each to view/model, which keeps the logs, the groups
+// and each record's fate. Expectations and views only read that model. view/transcript writes the
+// text. view/story writes the messages and state changes that a page draws, for scenarios and demos
+// alike. In Kafka mode, view/report picks the news out of the events for both. scenario is the
+// public API over them.
 //
 // audit asks whether settings can lose data. It reads them with internal/audit/scan and settings,
 // and internal/audit/search plays scripts of faults until the model shows a problem.
@@ -108,8 +117,9 @@
 //  6. partition/doc.go, then produce.go, sync.go
 //  7. internal/server/broker/broker.go, then produce.go, fetch.go
 //  8. internal/play/sim/cluster.go and kafkaapi/dispatch.go: the two drivers
-//  9. internal/event/event.go, internal/view/model/model.go: the account of what has happened
-//  10. internal/play/run/commands.go, demo/produce.go: what scripts and lessons do with all that
+//  9. internal/play/step/cluster.go, internal/play/kafka/cluster.go: the two modes
+//  10. internal/event/event.go, internal/view/model/model.go: the account of what has happened
+//  11. internal/play/run/mode.go, demo/produce.go: what scripts and lessons do with all that
 //
 // # The other packages
 //
