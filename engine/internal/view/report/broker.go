@@ -38,17 +38,15 @@ func (r *Reporter) observeBroker(b *model.Broker, what any) {
 		r.tell("shutdown", "{0} begins a controlled shutdown: it asks to hand over its partitions.",
 			"{0} เริ่ม controlled shutdown โดยขอส่งต่อ partition ให้ broker อื่นก่อน")
 	case event.Stopped:
-		r.tell("stop", "{0} stops cleanly, with everything on disk.", "{0} ปิดตามปกติ ทุกอย่างอยู่บน disk แล้ว")
+		r.tellShared(nil, "stop", BrokerStops)
 	case event.Killed:
 		r.tell("kill", "{0} is killed: its connections are reset, but its page cache survives.",
 			"process ของ {0} ถูก kill ทำให้ connection ขาดทันที แต่ page cache ยังอยู่")
 	case event.PowerCut:
 		if gone := r.dropped(b.Logs...); gone == nil {
-			r.tell("crash", "{0} loses power and falls silent. All its records were on disk.",
-				"{0} ไฟดับและเงียบไป แต่ทุก record ของ {0} อยู่บน disk แล้ว")
+			r.tellShared(nil, "crash", PowerCutLosesNothing)
 		} else {
-			r.tellOf(gone, "crash", "{0} loses power and falls silent. Its page cache is gone, with its "+
-				"copy of {2}.", "{0} ไฟดับและเงียบไป สำเนาของ {2} ที่ยังอยู่แค่ใน page cache จึงหาย")
+			r.tellShared(gone, "crash", PowerCutLosesCache)
 			r.lost(gone)
 		}
 	case event.Wiped:
@@ -57,13 +55,12 @@ func (r *Reporter) observeBroker(b *model.Broker, what any) {
 	case event.Isolation:
 		switch {
 		case !what.Isolated:
-			r.tell("heal", "{0} can reach the rest of the cluster again.", "{0} กลับมาติดต่อกับทั้ง cluster ได้แล้ว")
+			r.tellShared(nil, "heal", Reconnected)
 		case what.FromController:
 			r.tell("isolate", "{0} is cut off from the other brokers and the controller; clients still "+
 				"reach it.", "{0} ติดต่อ broker อื่นและ controller ไม่ได้ แต่ client ยังติดต่อ {0} ได้")
 		default:
-			r.tell("isolate", "{0} is cut off from the other brokers; clients and the controller still "+
-				"reach it.", "{0} ติดต่อ broker อื่นไม่ได้ แต่ client กับ controller ยังติดต่อ {0} ได้")
+			r.tellShared(nil, "isolate", CutOffFromBrokers)
 		}
 	}
 }
@@ -116,8 +113,7 @@ func (r *Reporter) observeLog(l *model.Log, what any) {
 		r.lost(r.dropped(l))
 	case event.Replicated:
 		if what.Stuck != "" && what.Cause != event.LeaderRefused {
-			r.tell("refuse", "{0} cannot append the leader's batches to {1}, and stays behind.",
-				"{0} เขียน batch ของ leader ต่อท้าย {1} ไม่ได้ จึงค้างอยู่ที่เดิม").Recurs = true
+			r.tellShared(nil, "refuse", CannotCopy).Recurs = true
 		}
 	case event.Retained:
 		if what.Deleted && l.Leads() {
@@ -136,14 +132,12 @@ func (r *Reporter) written(b *model.Stored) {
 	isFollowed := r.followedOf(b.Records) != nil
 	if b.Copied {
 		if r.checkOrder(b); isFollowed {
-			r.tellOf(b.Records, "append", "{0} copies {2} from the leader.", "{0} คัดลอก {2} จาก leader").
-				Minor = true
+			r.tellShared(b.Records, "append", Copies).Minor = true
 		}
 		return
 	}
 	if isFollowed {
-		r.tellOf(b.Records, "append", "{0} appends {2} to {1}, at {3}.", "{0} เขียน {2} ต่อท้าย {1} ที่ {3}",
-			r.words.Offsets(b.Base, b.Last))
+		r.tellShared(b.Records, "append", Appends, r.words.Offsets(b.Base, b.Last))
 	}
 	if !b.HasDuplicates() {
 		r.checkOrder(b)
@@ -178,9 +172,7 @@ func (r *Reporter) published(l *model.Log, from int64) {
 		}
 	}
 	if passed != nil {
-		r.tellOf(passed, "high-watermark", "Every in-sync replica has {2}, so {0} raises the high "+
-			"watermark to {3}.", "ทุกตัวใน ISR มี {2} แล้ว {0} จึงเลื่อน high watermark ขึ้นเป็น {3}",
-			l.HighWatermark).Minor = true
+		r.tellShared(passed, "high-watermark", HighWatermarkRises, l.HighWatermark).Minor = true
 	}
 }
 

@@ -12,11 +12,9 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 	switch what := what.(type) {
 	case event.ConsumerStarted:
 		if r.consumer(what.Consumer); what.IsMember {
-			r.tell("start", "{0} starts, and will join the group {3} to read {4}.",
-				"{0} เริ่มทำงาน และจะเข้า group {3} เพื่ออ่าน {4}", what.Group, what.Topic)
+			r.tellShared(nil, "start", MemberStarts, what.Group, what.Topic)
 		} else {
-			r.tell("start", "{0} starts, and will read {3} by itself.", "{0} เริ่มทำงาน และจะอ่าน {3} ตัวเดียว",
-				what.Topic)
+			r.tellShared(nil, "start", ConsumerStarts, what.Topic)
 		}
 	case event.RateChanged:
 		r.consumer(what.Consumer)
@@ -29,7 +27,7 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 		r.skipped(c)
 	case event.ConsumerExited:
 		c := r.consumer(what.Consumer)
-		r.tell("stop", "{0} closes, and reads no more.", "{0} ปิดตัวลงและไม่อ่านต่อแล้ว")
+		r.tellShared(nil, "stop", ConsumerCloses)
 		r.skipped(c)
 	case event.ConsumerThrew:
 		r.consumer(what.Consumer)
@@ -69,8 +67,7 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 		r.groupChanged(r.model.Run(what.Subject.Member), what)
 	case event.CoordinatorRestarted:
 		r.about(event.CoordinatorRole, "")
-		r.tell("start", "The coordinator restarts, and reads the groups and commits back from its disk.",
-			"coordinator restart แล้วอ่าน group กับ offset ที่ commit ไว้กลับมาจาก disk")
+		r.tellShared(nil, "start", CoordinatorRestarts)
 	}
 }
 
@@ -86,8 +83,7 @@ func (r *Reporter) skipped(c *model.Consumer) {
 		all = append(all, read.Record)
 	}
 	if all != nil {
-		r.tellOf(all, "skip", "SKIPPED: {0} has committed past {2} without doing the work.",
-			"SKIPPED: {0} commit ข้าม {2} ไปแล้ว ทั้งที่ยังไม่ได้ประมวลผล")
+		r.tellShared(all, "skip", Skips)
 	}
 }
 
@@ -115,14 +111,10 @@ func (r *Reporter) threw(x event.ConsumerThrew) {
 }
 
 func (r *Reporter) positioned(p *model.Partition, at event.Positioned) {
-	policy := "auto.offset.reset=earliest"
-	if at.Latest {
-		policy = "auto.offset.reset=latest"
-	}
+	policy := ResetPolicy(at)
 	switch at.Origin {
 	case event.FromCommit:
-		r.tell("seek", "{0} resumes {1} at the committed offset, {3}.",
-			"{0} อ่าน {1} ต่อจาก offset {3} ที่ commit ไว้", at.Offset)
+		r.tellShared(nil, "seek", Resumes, at.Offset)
 	case event.FromReset:
 		where := ""
 		if at.Latest && at.Offset > p.Leader.Start {
@@ -131,16 +123,14 @@ func (r *Reporter) positioned(p *model.Partition, at event.Positioned) {
 		r.tell("seek", "{0} finds no commit for {1}, so it starts at offset {3}{5} ({4}).",
 			"{0} ไม่พบ commit ของ {1} จึงเริ่มที่ offset {3}{5} ({4})", at.Offset, policy, where)
 	case event.FromOutOfRange:
-		r.tell("reset", "The position of {0} is outside the log of {1}, so it jumps to offset {3} ({4}).",
-			"position ของ {0} อยู่นอกช่วงของ {1} จึงกระโดดไปที่ offset {3} ({4})", at.Offset, policy)
+		r.tellShared(nil, "reset", JumpsIntoLog, at.Offset, policy)
 	case event.FromTruncation:
 		r.tell("reset", "The new leader of {1} lacks records that {0} has read, so {0} goes back from "+
 			"offset {4} to {3}.",
 			"leader ใหม่ของ {1} ไม่มี record ที่ {0} อ่านไปแล้ว {0} จึงถอยจาก offset {4} ไปที่ {3}",
 			at.Offset, at.From).Java = "Truncation detected"
 	default:
-		r.tell("seek", "{0} seeks to offset {3} in {1}.",
-			"{0} ย้าย position ใน {1} ไปที่ offset {3}", at.Offset)
+		r.tellShared(nil, "seek", Seeks, at.Offset)
 	}
 }
 
@@ -158,7 +148,7 @@ func (r *Reporter) processed(c *model.Consumer) {
 			"REPEATED: {0} ประมวลผล {2} ซ้ำ ทั้งที่งานนี้เคยทำไปแล้ว").Recurs = true
 	}
 	if fresh != nil {
-		r.tellOf(fresh, "process", "{0} processes {2}.", "{0} ประมวลผล {2} เสร็จแล้ว")
+		r.tellShared(fresh, "process", Processes)
 	}
 }
 
@@ -168,22 +158,21 @@ func (r *Reporter) memberEvent(m *model.Run, e event.MemberEvent) {
 	}
 	switch hasAny := len(e.Partitions) > 0; {
 	case e.Kind == event.MemberFrozen:
-		r.tell("freeze", "{0} freezes, so its work and its heartbeats stop.",
-			"{0} ค้าง จึงหยุดทั้งงานและ heartbeat")
+		r.tellShared(nil, "freeze", Freezes)
 	case e.Kind == event.MemberThawed:
-		r.tell("thaw", "{0} thaws, and goes on where it stopped.", "{0} หายค้างแล้วทำงานต่อจากจุดเดิม")
+		r.tellShared(nil, "thaw", Thaws)
 	case e.Kind == event.PollTimedOut:
 		r.tell("poll-timeout", "{0} is too slow: it has not polled for {3} (max.poll.interval.ms).",
 			"{0} ช้าเกินไป ไม่ได้ poll มา {3} แล้ว (max.poll.interval.ms)",
 			duration(m.Settings.MaxPollIntervalMs)).Java = "consumer poll timeout has expired"
 	case e.Kind == event.Taken && hasAny:
-		r.tell("take", "{0} takes {1}.", "{0} รับ {1}")
+		r.tellShared(nil, "take", Takes)
 	case e.Kind == event.Taken && len(e.Kept) == 0:
 		r.tell("take", "{0} gets no partition in this round.", "{0} ไม่ได้ partition ในรอบนี้")
 	case e.Kind == event.Revoked && hasAny:
-		r.tell("revoke", "{0} gives up {1}.", "{0} คืน {1}")
+		r.tellShared(nil, "revoke", GivesUp)
 	case e.Kind == event.PartitionsLost && hasAny:
-		r.tell("revoke", "{0} finds that it has lost {1}.", "{0} พบว่าเสีย {1} ไปแล้ว")
+		r.tellShared(nil, "revoke", HasLostPartitions)
 	}
 }
 
@@ -206,13 +195,10 @@ func (r *Reporter) groupChanged(m *model.Run, e event.GroupChanged) {
 	case isRemoved && e.Cause == group.Left:
 		r.tell("group", "{3} leaves {4}.", "{3} ออกจาก group {4}", name, g)
 	case isRemoved && e.Cause == group.SessionExpired:
-		r.tell("evict", "The group {4} drops {3}: no heartbeat for {5} (session.timeout.ms).",
-			"group {4} ตัด {3} ออก เพราะไม่มี heartbeat มา {5} แล้ว (session.timeout.ms)",
-			name, g, duration(m.Settings.SessionTimeoutMs))
+		r.tellShared(nil, "evict", SessionExpires, name, g, duration(m.Settings.SessionTimeoutMs))
 	case isRemoved:
-		r.tell("evict", "The group {4} drops {3}: it has held up the rebalance (max.poll.interval.ms).",
-			"group {4} ตัด {3} ออก เพราะทำให้ rebalance ค้างนานเกินไป (max.poll.interval.ms)", name, g)
+		r.tellShared(nil, "evict", HoldsUpRebalance, name, g)
 	case e.Kind == group.RebalanceStarted && e.Cause != group.Joined && len(m.Group.Listed) > 0:
-		r.tell("group", "The group {3} begins a rebalance.", "group {3} เริ่ม rebalance", g)
+		r.tellShared(nil, "group", RebalanceBegins, g)
 	}
 }

@@ -74,11 +74,9 @@ func (r *Reporter) partitionChanged(p *model.Partition, c event.PartitionChanged
 			"{0} ขึ้นเป็น leader ของ {1} (epoch {3}, ISR {4}) เพราะ{5}",
 			int64(p.Epoch), p.ISR.String(), r.whyElected(c))
 	case joined != 0:
-		r.tell("isr", "{3} has caught up, so the ISR of {1} grows to {4}.",
-			"{3} ตามทันแล้ว ISR ของ {1} จึงเพิ่มเป็น {4}", names, p.ISR.String())
+		r.tellShared(nil, "isr", ISRGrows, names, p.ISR.String())
 	case left != 0 && c.Cause == controller.LeaderRequest:
-		r.tell("isr", "{0} drops {3} for lagging more than {5}, so the ISR of {1} shrinks to {4}.",
-			"{0} ตัด {3} ออกเพราะตามไม่ทันนานเกิน {5} ทำให้ ISR ของ {1} เหลือ {4}",
+		r.tellShared(nil, "isr", ISRDropsLagging,
 			names, p.ISR.String(), duration(p.Topic.Settings.ReplicaLagTimeMaxMs))
 	case left != 0:
 		r.tell("isr", "Without {3}, the ISR of {1} shrinks to {4}.",

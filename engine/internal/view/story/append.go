@@ -2,6 +2,7 @@ package story
 
 import (
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/trace"
@@ -60,10 +61,7 @@ func (n *appendNarrator) sayAppend(e *entry, l *log, b *model.Stored, duplicate 
 	switch {
 	case !l.Leads():
 		e.weight = detail
-		e.text = n.words.say(
-			"{0} copies {1} from the leader into its own log{2}.",
-			"{0} คัดลอก {1} จาก leader ลง log ของตัวเอง{2}",
-			l.broker.title, names, n.words.in(l.partition))
+		e.text = n.words.sayShared(e, report.Copies)
 	case duplicate && sender.ID < 0:
 		e.weight = harm
 		e.text = n.words.say(
@@ -131,10 +129,7 @@ func (n *appendNarrator) sayNewBatch(e *entry, l *log, b *model.Stored, names, a
 			"{0} เขียน {1} ต่อท้ายที่ {2} และจำเลข {3} ของ producer ไว้",
 			l.broker.title, names, at, sequences(sender.BaseSequence, b.Batch.LastSequence()))
 	case n.model.IsReplicated() || n.model.HasTransactions || len(n.groups.all) > 0:
-		e.text = n.words.say(
-			"{0} appends {1} at {2}.",
-			"{0} เขียน {1} ต่อท้ายที่ {2}",
-			l.broker.title, names, at)
+		e.text = n.words.sayShared(e, report.Appends, n.words.offsets(b.Base, b.Last))
 	default:
 		e.text = n.words.say(
 			"{0} appends {1} at {2}, and the log grows by {3} bytes.",
@@ -314,10 +309,7 @@ func (n *appendNarrator) sayPublished(e *entry, l *log, from, to int64) {
 			plural(len(e.records), "is", "are"))
 	case len(l.partition.replicas) > 1 && !l.isAppending():
 		e.weight = action
-		e.text = n.words.say(
-			"Every in-sync replica has {3}, so {0} raises the high watermark{1} to {2}.",
-			"ทุกตัวใน ISR มี {3} แล้ว {0} จึงเลื่อน high watermark{1} ขึ้นเป็น {2}",
-			l.broker.title, in, to, n.words.names(e.records))
+		e.text = n.words.sayShared(e, report.HighWatermarkRises, to)
 	default:
 		e.text = n.words.say(
 			"{0} raises the high watermark{1} to {2}, so consumers can read {3}.",

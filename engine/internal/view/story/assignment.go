@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/internal/play/assignor"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 )
 
 // maxShares is how many members' shares fit in a sentence.
@@ -105,12 +106,9 @@ func (n *assignmentNarrator) revoked(a *actor, what event.MemberEvent) {
 	switch {
 	case what.Kind == event.PartitionsLost && a.member.Generation < 0:
 		e.label = n.words.say("lost {0}", "เสีย {0}", partitionLabel(e.partitions))
-		e.text = n.words.say(
-			"{0} forgets {1}, because it has lost its place in the group.",
-			"{0} ทิ้ง {1} เพราะรู้แล้วว่าตัวเองหลุดจาก group",
-			a.title, names)
+		e.text = n.words.sayShared(e, report.HasLostPartitions)
 	case what.Kind == event.PartitionsLost || !a.member.isJoining:
-		e.text = n.words.say("{0} gives up {1} as it closes.", "{0} คืน {1} ก่อนปิดตัว", a.title, names)
+		e.text = n.words.sayShared(e, report.GivesUp)
 	case len(what.Kept) > 0:
 		e.weight = action
 		e.text = n.words.say(
@@ -118,10 +116,7 @@ func (n *assignmentNarrator) revoked(a *actor, what event.MemberEvent) {
 			"{0} คืนเฉพาะ {1} ที่ต้องย้าย และยังอ่าน {2} ต่อได้",
 			a.title, names, n.words.partitionNames(n.partitions.allNamed(what.Kept)))
 	case assignor.IsCooperative(n.model.Settings.Consumers.Assignor):
-		e.text = n.words.say(
-			"{0} gives up {1}, so that another member can take over.",
-			"{0} คืน {1} เพื่อให้ member ตัวอื่นรับไปได้",
-			a.title, names)
+		e.text = n.words.sayShared(e, report.GivesUp)
 	default:
 		e.text = n.words.say(
 			"{0} stops reading {1}: an eager rebalance first takes all partitions back.",
@@ -178,7 +173,7 @@ func (n *assignmentNarrator) taken(a *actor, added []*partition) {
 	e.partitions = added
 	e.label = n.words.say("take {0}", "รับ {0}", partitionLabel(added))
 	e.weight = action
-	e.text = n.words.say("{0} takes {1}.", "{0} รับ {1}", a.title, n.words.partitionNames(added))
+	e.text = n.words.sayShared(e, report.Takes)
 }
 
 // deliverLast returns the SyncGroup response that a member is handling, or nil if the member has

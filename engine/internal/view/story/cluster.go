@@ -3,6 +3,7 @@ package story
 import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 )
 
 // clusterNarrator describes new partitions, elections, changes of the ISR and isolated brokers.
@@ -58,17 +59,11 @@ func (n *clusterNarrator) created(m *model.Partition) {
 func (n *clusterNarrator) isolated(a *actor, isolated bool) {
 	e := n.timeline.add("heal", a)
 	e.label = n.words.say("reconnected", "ต่อกลับ")
-	e.text = n.words.say(
-		"{0} can reach the other brokers again.",
-		"{0} กลับมาติดต่อ broker อื่นได้แล้ว",
-		a.title)
+	e.text = n.words.sayShared(e, report.Reconnected)
 	if isolated {
 		e.kind = "isolate"
 		e.label = n.words.say("isolated", "ขาดการติดต่อ")
-		e.text = n.words.say(
-			"{0} is cut off from the other brokers, although clients still reach it.",
-			"{0} ติดต่อ broker อื่นไม่ได้ แต่ client ยังติดต่อ {0} ได้",
-			a.title)
+		e.text = n.words.sayShared(e, report.CutOffFromBrokers)
 	}
 	n.tables.set(e, a.row(), "isolated", isolated)
 }
@@ -128,15 +123,11 @@ func (n *clusterNarrator) isrChanged(p *partition, change event.ISRChanged) {
 	n.partitions.showRoles(e, p)
 	if joined != 0 {
 		e.weight = outcome
-		e.text = n.words.say(
-			"{0} has caught up{1}, and is an in-sync replica again.",
-			"{0} ตามทันแล้ว{1} จึงกลับเข้า ISR",
-			n.words.brokersTitle(joined), n.words.in(p))
+		e.text = n.words.sayShared(e, report.ISRGrows, n.words.brokersTitle(joined), change.To.String())
 		return
 	}
-	e.text = n.words.say(
-		"{0} drops {1} from the in-sync replicas{2}, for lagging more than {3}.",
-		"{0} เอา {1} ออกจาก ISR{2} เพราะตามไม่ทันนานเกิน {3}",
-		p.leader.broker.title, n.words.brokersTitle(change.From&^change.To), n.words.in(p),
+	e.text = n.words.sayShared(e, report.ISRDropsLagging,
+		n.words.brokersTitle(change.From&^change.To),
+		change.To.String(),
 		n.words.duration(p.Topic.Settings.ReplicaLagTimeMaxMs))
 }

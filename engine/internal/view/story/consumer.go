@@ -5,6 +5,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 )
 
 // consumerNarrator describes consumers as they start, choose a position and process records.
@@ -41,7 +42,7 @@ func newConsumerNarrator(
 }
 
 func (n *consumerNarrator) started(started event.ConsumerStarted) {
-	e := n.addStart(started.Name)
+	e := n.addStart(started)
 	a := e.from
 	if started.IsMember {
 		n.members.started(a, n.model.Run(started.Consumer))
@@ -57,13 +58,14 @@ func (n *consumerNarrator) started(started event.ConsumerStarted) {
 }
 
 // addStart adds the entry of a consumer that starts or restarts.
-func (n *consumerNarrator) addStart(name string) *entry {
+func (n *consumerNarrator) addStart(started event.ConsumerStarted) *entry {
+	name := started.Name
 	again := n.actors.consumer(name) != nil
 	e := n.timeline.add("start", nil)
 	a := n.actors.ensure(e, event.Actor{Role: event.ConsumerRole, Name: name})
 	e.from = a
 	e.label = n.words.say("start", "เริ่ม")
-	e.text = n.words.say("{0} starts.", "{0} เริ่มทำงาน", a.title)
+	e.text = n.words.sayShared(e, report.ConsumerStarts, started.Topic)
 	n.reads.reset(e, a)
 	if !again {
 		return e
@@ -113,10 +115,7 @@ func (n *consumerNarrator) positioned(p *partition, at event.Positioned) {
 	switch at.Origin {
 	case event.FromCommit:
 		e.weight = action
-		e.text = n.words.say(
-			"{0} resumes{1} at its committed offset, {2}.",
-			"{0} อ่านต่อจาก offset {2} ที่ commit ไว้{1}",
-			name, n.words.in(p), at.Offset)
+		e.text = n.words.sayShared(e, report.Resumes, at.Offset)
 		left := p.leader.HighWatermark - at.Offset
 		if left > 0 {
 			e.text = n.words.say(
@@ -133,17 +132,11 @@ func (n *consumerNarrator) positioned(p *partition, at event.Positioned) {
 	case event.FromOutOfRange:
 		a.reader.hasSought = true
 		e.weight = surprise
-		e.text = n.words.say(
-			"The position of {0}{1} is outside the log, so it jumps to offset {2}.",
-			"position ของ {0}{1} อยู่นอกช่วงของ log จึงกระโดดไปที่ offset {2}",
-			name, n.words.in(p), at.Offset)
+		e.text = n.words.sayShared(e, report.JumpsIntoLog, at.Offset, report.ResetPolicy(at))
 	default:
 		a.reader.hasSought = true
 		e.weight = action
-		e.text = n.words.say(
-			"{0} seeks to offset {2}{1}, so its next poll reads from there.",
-			"{0} ย้าย position ไปที่ offset {2}{1} แล้ว poll ครั้งหน้าจะอ่านจากตรงนั้น",
-			name, n.words.in(p), at.Offset)
+		e.text = n.words.sayShared(e, report.Seeks, at.Offset)
 	}
 }
 
@@ -160,7 +153,6 @@ func (n *consumerNarrator) unstable(p *partition, u event.Unstable) {
 
 // skipped describes the records that a consumer has dropped, and its group will never process.
 func (n *consumerNarrator) skipped(a *actor) {
-	name := a.title
 	all := n.model.Consumer(a.name).Skipped
 	if all == nil {
 		return
@@ -171,10 +163,7 @@ func (n *consumerNarrator) skipped(a *actor) {
 		e.concern(n.records.of(r.Record))
 	}
 	e.label = n.words.brief("skips {0}", "ข้าม {0}", e.records)
-	e.text = n.words.say(
-		"{0} never processes {1}, because it had already committed a later offset.",
-		"{0} จะไม่ได้ประมวลผล {1} อีก เพราะ commit เลยจุดนั้นไปก่อนแล้ว",
-		name, n.words.names(e.records))
+	e.text = n.words.sayShared(e, report.Skips)
 }
 
 // processed describes a consumer's work, and of its SMS.
@@ -192,10 +181,7 @@ func (n *consumerNarrator) processed(what event.Processed) {
 		n.sentSMS(e, done)
 	}
 	e.label = n.words.brief("process {0}", "ทำ {0}", e.records)
-	e.text = n.words.say(
-		"{0} processes {1}.",
-		"{0} ประมวลผล {1} เสร็จแล้ว",
-		a.title, n.words.names(e.records))
+	e.text = n.words.sayShared(e, report.Processes)
 	p := e.partitions[0]
 	last := done[count-1]
 	switch {

@@ -6,6 +6,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 )
 
 // coordinatorNarrator describes what the group coordinator decides, and its restart.
@@ -45,7 +46,7 @@ func (n *coordinatorNarrator) groupChanged(what event.GroupChanged, was group.St
 		n.unlisted(g, n.model.Run(what.Subject.Member))
 		n.evicted(what)
 	case group.RebalanceStarted:
-		n.rebalanceStarted(g, what, was)
+		n.rebalanceStarted(g, was)
 	case group.GenerationStarted:
 		n.generationStarted(g)
 	}
@@ -82,31 +83,15 @@ func (n *coordinatorNarrator) evicted(what event.GroupChanged) {
 	e := n.actors.addCoordinatorEntry("evict", clip(label, maxLabel))
 	e.cause = nil
 	name := n.actors.runTitle(n.model.Run(what.Subject.Member))
-	settings := n.model.Settings.Consumers
-	switch what.Cause {
-	case group.SessionExpired:
-		e.text = n.words.say(
-			"After {1} without a heartbeat, the coordinator drops {0} from the group.",
-			"{0} ไม่ส่ง heartbeat นาน {1} จึงโดน coordinator ตัดออกจาก group",
-			name, n.words.duration(settings.SessionTimeoutMs))
-	case group.NotRejoined:
-		e.text = n.words.say(
-			"The rebalance has waited {1} for {0} to join again, so the coordinator drops it.",
-			"{0} ไม่มา join ใหม่ภายใน {1} จึงโดน coordinator ตัดออกจาก group",
-			name, n.words.duration(settings.MaxPollIntervalMs))
-	default:
-		e.text = n.words.say(
-			"For {1}, {0} has not asked for its partitions, so the coordinator drops it.",
-			"{0} ไม่มาขอ partition ภายใน {1} coordinator จึงตัดออกจาก group",
-			name, n.words.duration(settings.MaxPollIntervalMs))
+	if what.Cause == group.SessionExpired {
+		timeout := n.words.duration(n.model.Settings.Consumers.SessionTimeoutMs)
+		e.text = n.words.sayShared(e, report.SessionExpires, name, what.Group.Name, timeout)
+	} else {
+		e.text = n.words.sayShared(e, report.HoldsUpRebalance, name, what.Group.Name)
 	}
 }
 
-func (n *coordinatorNarrator) rebalanceStarted(
-	g *consumerGroup,
-	what event.GroupChanged,
-	was group.State,
-) {
+func (n *coordinatorNarrator) rebalanceStarted(g *consumerGroup, was group.State) {
 	for _, a := range g.members {
 		a.member.incoming = nil
 	}
@@ -114,24 +99,7 @@ func (n *coordinatorNarrator) rebalanceStarted(
 		return
 	}
 	e := n.actors.addCoordinatorEntry("group", "rebalance")
-	name := n.actors.runTitle(n.model.Run(what.Subject.Member))
-	switch what.Cause {
-	case group.Joined:
-		e.text = n.words.say(
-			"The coordinator starts a rebalance, to share the partitions with {0}.",
-			"coordinator เริ่ม rebalance เพื่อแบ่ง partition กันใหม่ให้ {0} ด้วย",
-			name)
-	case group.Rejoined, group.SubscriptionChanged:
-		e.text = n.words.say(
-			"The coordinator starts a rebalance, because {0} has asked for one.",
-			"coordinator เริ่ม rebalance เพราะ {0} ขอให้แบ่ง partition ใหม่",
-			name)
-	default:
-		e.text = n.words.say(
-			"The coordinator starts a rebalance, to divide the partitions without {0}.",
-			"coordinator เริ่ม rebalance เพื่อแบ่ง partition กันใหม่โดยไม่มี {0}",
-			name)
-	}
+	e.text = n.words.sayShared(e, report.RebalanceBegins, g.Name)
 }
 
 func (n *coordinatorNarrator) generationStarted(g *consumerGroup) {
@@ -166,9 +134,7 @@ func (n *coordinatorNarrator) restarted(what event.CoordinatorRestarted) {
 	n.brokers.setUp(e, e.from, false)
 	e = n.actors.addCoordinatorEntry("start", n.words.say("start", "เปิดเครื่อง"))
 	e.weight = fault
-	e.text = n.words.say(
-		"The coordinator starts, and reads the groups and commits back from its disk.",
-		"coordinator เปิดขึ้นมา แล้วอ่าน group กับ offset ที่ commit ไว้กลับมาจาก disk")
+	e.text = n.words.sayShared(e, report.CoordinatorRestarts)
 	n.brokers.setUp(e, e.from, true)
 	for _, g := range n.groups.all {
 		g.joins = nil

@@ -5,6 +5,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 )
 
 // memberNarrator describes the members of a group as they start, freeze, time out and stop.
@@ -40,10 +41,7 @@ func (n *memberNarrator) changed(what event.MemberEvent) {
 		n.ended(a, what.Kind == event.MemberFenced)
 	case event.MemberFrozen:
 		e := n.timeline.addUncaused("freeze", a, n.words.say("frozen", "ค้าง"))
-		e.text = n.words.say(
-			"{0} freezes, so its heartbeats stop, but nobody knows that yet.",
-			"{0} ค้างจนไม่ส่งแม้แต่ heartbeat แต่ยังไม่มีใครรู้",
-			a.title)
+		e.text = n.words.sayShared(e, report.Freezes)
 	case event.MemberThawed:
 		n.thawed(a)
 	case event.PollTimedOut:
@@ -74,10 +72,7 @@ func (n *memberNarrator) started(a *actor, run *model.Run) {
 	switch {
 	case i < 0 && len(e.records) > 0: // the sentence about its unprocessed records stays
 	case i < 0:
-		e.text = n.words.say(
-			"{0} starts, and has no partition until it joins the group {1}.",
-			"{0} เริ่มทำงาน แต่จะยังไม่ได้ partition จนกว่าจะ join group {1}",
-			a.title, g.Name)
+		e.text = n.words.sayShared(e, report.MemberStarts, g.Name, run.Topic)
 	case run.InstanceID != "" && run.InstanceID == g.Listed[i].Member.InstanceID:
 		e.weight = action
 		e.text = n.words.say(
@@ -111,7 +106,7 @@ func (n *memberNarrator) ended(a *actor, isFenced bool) {
 			"{0} ปิดไปโดยไม่ออกจาก group เพราะมี instance id ทำให้ group ยังเก็บที่ไว้ให้",
 			a.title)
 	default:
-		e.text = n.words.say("{0} stops, and reads no more.", "{0} ปิดตัวลงและไม่อ่านต่อแล้ว", a.title)
+		e.text = n.words.sayShared(e, report.ConsumerCloses)
 	}
 }
 
@@ -121,10 +116,7 @@ func (n *memberNarrator) thawed(a *actor) {
 	e.partitions = n.partitions.allNamed(m.Owned)
 	switch {
 	case m.isListed() || !m.hasAsked || m.State == event.Unjoined:
-		e.text = n.words.say(
-			"{0} thaws, and goes on where it stopped.",
-			"{0} หายค้างแล้วทำงานต่อจากจุดเดิม",
-			a.title)
+		e.text = n.words.sayShared(e, report.Thaws)
 	case len(m.Owned) > 0:
 		e.weight = outcome
 		e.text = n.words.say(

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 )
 
 // powerNarrator describes brokers that start, stop or lose power.
@@ -127,10 +128,7 @@ func (n *powerNarrator) stopped(a *actor) {
 	e := n.timeline.add("stop", a)
 	e.label = n.words.say("stop", "ปิดเครื่อง")
 	e.weight = routine
-	e.text = n.words.say(
-		"{0} stops cleanly, with everything on disk.",
-		"{0} ปิดตามปกติ ทุกอย่างอยู่บน disk แล้ว",
-		a.title)
+	e.text = n.words.sayShared(e, report.BrokerStops)
 	for _, l := range a.logs { // its files are as they were, and need not be opened again
 		l.latest = nil
 		l.allWindows = nil
@@ -190,10 +188,7 @@ func (n *powerNarrator) sayCrashWithLoss(e *entry) {
 			"{0} ไฟดับ {1} จึงหายทั้งที่ได้ ack แล้ว เพราะยังอยู่แค่ใน page cache",
 			a.title, n.words.names(gone))
 	default:
-		e.text = n.words.say(
-			"{0} loses power, and with it {1}, which had not reached the disk.",
-			"{0} ไฟดับ {1} จึงหาย เพราะยังไม่ลง disk",
-			a.title, n.words.names(gone))
+		e.text = n.words.sayShared(e, report.PowerCutLosesCache)
 	}
 }
 
@@ -239,10 +234,7 @@ func (n *powerNarrator) sayCrashWithoutLoss(e *entry, swapStep string, unanswere
 		}
 	default:
 		e.weight = action
-		e.text = n.words.say(
-			"{0} loses power, but all of its own log is safe on its disk.",
-			"{0} ไฟดับ แต่ไม่มี record หาย เพราะทั้ง log อยู่บน disk แล้ว",
-			a.title)
+		e.text = n.words.sayShared(e, report.PowerCutLosesNothing)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/view/report"
 	"kaenlog/engine/kerr"
 )
 
@@ -116,8 +117,5 @@ func (n *replicationNarrator) fetched(l *log, f event.Replicated) {
 	}
 	e := n.logs.add("refuse", l)
 	e.label = n.words.say("cannot copy", "เขียนต่อไม่ได้")
-	e.text = n.words.say(
-		"{0} cannot append the leader's batches to its own log{1}, and stays behind.",
-		"{0} เขียน batch ของ leader ต่อท้าย log{1} ไม่ได้ จึงค้างอยู่ที่เดิม",
-		l.broker.title, n.words.in(l.partition))
+	e.text = n.words.sayShared(e, report.CannotCopy)
 }

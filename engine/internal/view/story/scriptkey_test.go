@@ -45,7 +45,7 @@ func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 		{till + "send tea; send rice --epoch 1", "append", "Epoch 1 starts a new window"},
 		{"send tea --acks 2", "refuse", "acks must be"},
 		{"send tea --crash-after receive", "crash", "before it writes tea"},
-		{"send tea --crash-after page-cache", "crash", "and with it tea"},
+		{"send tea --crash-after page-cache", "crash", "with its copy of tea"},
 		{"send tea --crash-after sync", "crash", "safe on disk, but producer app gets no ack"},
 		{"send k=a; roll; compact --crash-after swap", "crash", "leaving a .swap file"},
 		{"send tea; crash; tear 9; restart", "truncate", "is lost"},
@@ -66,7 +66,7 @@ func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 		{"fetch 0 --max-wait 1s; wait 2s", "fetch", "max wait of 1 second is over"},
 		{"fetch 0 --max-wait 1s; send tea", "fetch", "gets tea at once"},
 		{"send tea; poll; commit", "offset-commit", "commits offset 1"},
-		{"send tea; poll; commit; consumer reader", "skip", "never processes tea"},
+		{"send tea; poll; commit; consumer reader", "skip", "has committed past tea"},
 		{"send tea; poll; process; seek 0; poll; process", "process", "gone back to an earlier offset"},
 
 		{pair + "send tea --acks all", "park", "holds the ack back"},

@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/text/narration"
 )
 
 // title is what a sentence calls an actor: its role and its name, such as "broker A" or "producer
@@ -53,4 +54,11 @@ func (w wording) say(en, th string, args ...any) string {
 		return strings.ToUpper(text[:1]) + text[1:]
 	}
 	return text
+}
+
+// sayShared fills in a sentence of package report with an entry's actor, partitions and records,
+// under the names that the story has for them. more are the arguments from {3} on.
+func (w wording) sayShared(e *entry, sentence narration.Message, more ...any) string {
+	args := []any{e.from.title, w.partitionNames(e.partitions), w.names(e.records)}
+	return w.say(sentence[0], sentence[1], append(args, more...)...)
 }
