@@ -14,11 +14,12 @@ const NetworkException kerr.Code = 13
 // Mode is what a Consumer needs from the code that drives it.
 type Mode interface {
 	// PlanExchange decides what happens to the consumer's next request to the coordinator. api is
-	// Kafka's name for the request.
+	// Kafka's name for the request. SendCommit does not call it, and takes the plan as an argument.
 	PlanExchange(api string) Exchange
 
 	// ExchangeEnded is called with the outcome that the consumer sees. For a JoinGroup or a SyncGroup
-	// that may be much later, and Member.Receive returns the response then.
+	// that may be much later, and Member.Receive returns the response then. A routine heartbeat
+	// causes no call.
 	ExchangeEnded(x Exchange, outcome kerr.Code)
 
 	// PartitionsGivenUp is called when a member has forgotten its positions in some partitions.
@@ -30,9 +31,13 @@ type Mode interface {
 type Exchange struct {
 	API               string
 	Request, Response event.Fate
-	Refusal           kerr.Code // unless it is None, this is the outcome, and nothing is carried out
-	DelayMs           int64
-	HasFault          bool // so it is reported even if it is routine
+
+	// Unless Refusal is None, the coordinator does not carry out the request, and this is the error.
+	// For a Request that is not delivered, it must be NetworkException.
+	Refusal kerr.Code
+
+	DelayMs  int64 // only passed on to Mode.ExchangeEnded
+	HasFault bool  // a heartbeat with a fault is reported, even if its outcome is routine
 }
 
 // reportRequest reports the request of an exchange.

@@ -50,9 +50,9 @@ func (r *results) fetched(f *event.Fetch, end int64) {
 	r.fetchIsLast, r.clientError, r.call = true, "", nil
 }
 
-func (r *results) called(call *step.Call, err error) error {
-	r.call, r.clientError = call, ""
-	return err
+func (r *results) called(call *step.Call) {
+	r.call = call
+	r.clientError = ""
 }
 
 // actual returns a value of the last requests, as far as they were for the selected partitions.

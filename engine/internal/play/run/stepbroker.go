@@ -1,7 +1,6 @@
 package run
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
@@ -17,14 +16,17 @@ var (
 		"{0} ไม่ได้อยู่ใน ISR ({1}) ต้องให้ตามทันก่อน หรือใส่ --unclean"}
 )
 
-func (s *stepMode) canReplicate(c *command, r *model.Log) *Error {
-	follows := func(r *model.Log) bool { return !r.Leads() }
-	if c.Has("BROKER") && !slices.ContainsFunc(s.targets, follows) {
-		return s.impossibleAt(c, r, errIsLeader, r.Name)
+// canReplicate returns an error if the named broker leads all of the command's partitions.
+func (s *stepMode) canReplicate(c *command, l *model.Log) *Error {
+	isFollower := func(target *model.Log) bool { return !target.Leads() }
+	if c.Has("BROKER") && !slices.ContainsFunc(s.targets, isFollower) {
+		return s.impossibleAt(c, l, errIsLeader, l.Name)
 	}
 	return nil
 }
 
+// replicate makes the named broker fetch once for each partition that it follows. Without a name,
+// all followers fetch until nothing changes.
 func (s *stepMode) replicate(c *command) *Error {
 	if !c.Has("BROKER") {
 		var partitions []*meta.Partition
@@ -44,12 +46,16 @@ func (s *stepMode) replicate(c *command) *Error {
 	return nil
 }
 
-func (s *stepMode) canElect(c *command, r *model.Log) *Error {
-	if err := cmp.Or(s.needBrokers(c, r), s.needUp(c, r)); err != nil {
+func (s *stepMode) canElect(c *command, l *model.Log) *Error {
+	if err := s.needBrokers(c, l); err != nil {
 		return err
 	}
-	if isr := r.Partition.ISR; !isr.Has(r.ID) && !c.Has("--unclean") {
-		return s.impossibleAt(c, r, errOutOfSync, r.Name, isr.String())
+	if err := s.needUp(c, l); err != nil {
+		return err
+	}
+	isr := l.Partition.ISR
+	if !isr.Has(l.ID) && !c.Has("--unclean") {
+		return s.impossibleAt(c, l, errOutOfSync, l.Name, isr.String())
 	}
 	return nil
 }
@@ -61,7 +67,8 @@ func (s *stepMode) elect(c *command, l *model.Log) *Error {
 	return s.failure(c, s.step.Elect(s.replica(l), c.Has("--unclean")))
 }
 
-// noteRefusedElection covers an elect that is told to add --unclean, where Kafka would not need it.
+// noteRefusedElection passes a refused elect command to the watcher. The error asks for --unclean,
+// so the watcher adds a note if Kafka could elect that replica without it.
 func (s *stepMode) noteRefusedElection() {
 	for _, l := range s.targets {
 		if !l.Partition.ISR.Has(l.ID) {
@@ -75,7 +82,7 @@ func (s *stepMode) isolate(*command) *Error {
 	return nil
 }
 
-// heal reconnects the named broker, or else all.
+// heal reconnects the named broker, or all brokers if the command names none.
 func (s *stepMode) heal(c *command) *Error {
 	for _, n := range s.cluster.Nodes() {
 		if n.ID == s.target().ID || !c.Has("BROKER") {
@@ -89,34 +96,43 @@ func (s *stepMode) restart(c *command) *Error {
 	if c.Broker().Text == syntax.Coordinator {
 		return s.failure(c, s.step.RestartCoordinator())
 	}
+	truncate := !c.Has("--no-truncate")
+	return s.failure(c, s.restartBroker(truncate))
+}
+
+// restartBroker stops the target's broker if it is running. It then starts the broker, recovers its
+// logs, and assigns its roles.
+func (s *stepMode) restartBroker(truncate bool) error {
 	n := s.replica(s.target()).Node
 	if n.Up() {
-		if err := errors.Join(n.Stop(), s.step.Settle()); err != nil {
-			return s.failure(c, err)
+		stopErr := n.Stop()
+		settleErr := s.step.Settle() // reports the waiting requests that have ended with the broker
+		if err := errors.Join(stopErr, settleErr); err != nil {
+			return err
 		}
 	}
 	if err := n.Start(); err != nil {
-		return s.failure(c, err)
+		return err
 	}
 	for _, r := range n.Replicas() {
-		if err := r.Recover(!c.Has("--no-truncate")); err != nil {
-			return s.failure(c, err)
+		if err := r.Recover(truncate); err != nil {
+			return err
 		}
 	}
 	if s.watcher != nil {
 		s.watcher.Restarted(s.target().Broker)
 	}
-	return s.failure(c, s.step.Rejoin(n))
+	return s.step.Rejoin(n)
 }
 
-func (s *stepMode) canCompact(c *command, at *model.Log) *Error {
+func (s *stepMode) canCompact(c *command, l *model.Log) *Error {
 	if c.Has("--offsets") {
 		return nil
 	}
-	return s.needIntact(c, at)
+	return s.needIntact(c, l)
 }
 
-// compact cleans its targets in turn, until --crash-after cuts the power.
+// compact cleans the command's logs one after another. It stops if --crash-after cuts the power.
 func (s *stepMode) compact(c *command) *Error {
 	if c.Has("--offsets") {
 		return s.failure(c, s.compactOffsets())
@@ -135,6 +151,7 @@ func (s *stepMode) compact(c *command) *Error {
 	return nil
 }
 
+// compactOffsets cleans the coordinator's log of committed offsets.
 func (s *stepMode) compactOffsets() error {
 	coordinator, err := s.cluster.StartCoordinator()
 	if err != nil {
@@ -143,6 +160,7 @@ func (s *stepMode) compactOffsets() error {
 	return coordinator.Compact()
 }
 
+// retain deletes the segments that a log's retention settings no longer keep.
 func (s *stepMode) retain(c *command, l *model.Log) *Error {
 	r := s.replica(l)
 	retained, err := r.Retain()

@@ -12,18 +12,15 @@ import (
 	"kaenlog/engine/partition"
 )
 
+// startProducer replaces any earlier run of that name, which ends as in a crash.
 func (s *stepMode) startProducer(c *command) *Error {
 	name := c.Get("NAME").Text
-	if old := s.producers[name]; old != nil && old.Txn != nil {
+	old := s.producers[name]
+	if old != nil && old.Txn != nil {
 		old.Txn.Crash()
 	}
 	if c.Has("--transactional") {
-		t, err := s.step.NewTransactor(name, transactionalID(c))
-		if err == nil {
-			s.producers[name] = t.Producer
-			err = s.last.called(t.Init())
-		}
-		return s.failure(c, err)
+		return s.startTransactor(c, name)
 	}
 	acks := partition.AcksLeader
 	if c.Has("--acks") {
@@ -35,80 +32,90 @@ func (s *stepMode) startProducer(c *command) *Error {
 	return nil
 }
 
-// sender returns the producer that a command names, or else the current one. It may be nil.
-func (s *stepMode) sender(c *command) *step.Producer {
-	if p := s.model.Producer(c.Get("--from").Text); p != nil {
-		return s.producers[p.Name]
+// producerOf returns the producer that a command names, or else the current one. It returns nil if
+// there is no such producer.
+func (s *stepMode) producerOf(c *command) *step.Producer {
+	p := s.model.Producer(c.Get("--from").Text)
+	if p == nil {
+		return nil
 	}
-	return nil
+	return s.producers[p.Name]
 }
 
 func (s *stepMode) canSend(c *command, _ *model.Log) *Error {
-	p := s.sender(c)
+	p := s.producerOf(c)
 	if p == nil && c.Has("--from") {
 		return s.unknownName(c, "producer", c.Get("--from").Text, errNoProducer, errMeantProducer)
 	}
 	if p != nil && p.Txn != nil {
-		return s.canSendInTransaction(c, p)
+		return s.canSendInTransaction(c, p.Txn)
 	}
-	for _, name := range []string{"--seq", "--epoch"} {
-		if c.Has(name) && (p == nil || !p.Idempotent()) {
-			return s.impossible(c, errNeedsID, name)
+	isIdempotent := p != nil && p.Idempotent()
+	for _, option := range []string{"--seq", "--epoch"} {
+		if c.Has(option) && !isIdempotent {
+			return s.impossible(c, errNeedsID, option)
 		}
 	}
 	return nil
 }
 
-func (s *stepMode) send(c *command) *Error { return s.sendTo(c, s.partition(s.target().Partition)) }
+func (s *stepMode) send(c *command) *Error {
+	return s.sendTo(c, s.partition(s.target().Partition))
+}
 
-// sendTo sends a command's records to a partition's topic or, with --partition, to that partition.
-func (s *stepMode) sendTo(c *command, to *meta.Partition) *Error {
-	p, topic := s.sender(c), to.Topic
+// sendTo sends a command's records to the target's topic or, with --partition, to the target alone.
+// If the script has no producer, it starts the default one.
+func (s *stepMode) sendTo(c *command, target *meta.Partition) *Error {
+	p := s.producerOf(c)
 	if p == nil {
 		p = s.step.NewProducer(defaultProducer, partition.AcksLeader, false)
 		s.producers[p.Name] = p
 	}
-	if !c.Has("--partition") {
-		to = nil
+	var only *meta.Partition
+	if c.Has("--partition") {
+		only = target
 	}
-	one := p.Queue(c.Batch, topic, to)
-	one.Acks = int16(c.Number("--acks", int64(p.Acks)))
+	send := p.Queue(c.Batch, target.Topic, only)
+	send.Acks = int16(c.Number("--acks", int64(p.Acks)))
 	if p.Txn != nil {
-		return s.sendInTransaction(c, one)
+		return s.sendInTransaction(c, p.Txn, send)
 	}
-	return s.transmit(c, one)
+	return s.transmit(c, send)
 }
 
 func (s *stepMode) canResend(c *command, _ *model.Log) *Error {
-	switch n := c.Get("N").N; {
-	case len(s.step.Sends()) == 0:
+	count := len(s.step.Sends())
+	number := c.Get("N").N
+	switch {
+	case count == 0:
 		return s.impossible(c, errNothingSent)
-	case n > int64(len(s.step.Sends())):
-		return s.impossible(c, errNoSuchSend, n, len(s.step.Sends()))
+	case number > int64(count):
+		return s.impossible(c, errNoSuchSend, number, count)
 	}
 	return nil
 }
 
+// resend repeats the send with the command's number, or else the last one.
 func (s *stepMode) resend(c *command) *Error {
 	sends := s.step.Sends()
-	return s.transmit(c, sends[c.Number("N", int64(len(sends)))-1])
+	number := c.Number("N", int64(len(sends)))
+	return s.transmit(c, sends[number-1])
 }
 
-// transmit sends a send's batches with a command's faults, and makes them if it is the first time.
-func (s *stepMode) transmit(c *command, one *step.Send) *Error {
-	faults := faultsOf(c)
-	var batches []*sim.Batch
-	var err error
-	p := s.producers[one.From]
-	if one.Number > 0 {
-		batches, err = p.Transmit(one, faults)
-	} else {
-		batches, err = p.Dispatch(one, batchingOf(c), faults)
-		if err == nil {
-			s.out.Dispatched(c)
-		}
+// transmit sends the batches of a send with a command's faults, and keeps the results for expect.
+// The first time, it also makes the batches.
+func (s *stepMode) transmit(c *command, send *step.Send) *Error {
+	p := s.producers[send.From]
+	if send.Number > 0 {
+		batches, err := p.Transmit(send, faultsOf(c))
+		s.last.sent(send, batches)
+		return s.failure(c, err)
 	}
-	s.last.sent(one, batches)
+	batches, err := p.Dispatch(send, batchingOf(c), faultsOf(c))
+	if err == nil {
+		s.out.Dispatched(c)
+	}
+	s.last.sent(send, batches)
 	return s.failure(c, err)
 }
 
@@ -132,15 +139,16 @@ func (s *stepMode) canDeliver(c *command, _ *model.Log) *Error {
 	return nil
 }
 
-// deliver leaves for expect the batches that it has brought, or else an error of the coordinator.
+// deliver lets all delayed requests arrive, oldest first. For expect, it keeps the results of their
+// batches, and the first error with which the coordinator has answered.
 func (s *stepMode) deliver(c *command) *Error {
 	var batches []*sim.Batch
 	refusal := kerr.None
 	for s.step.Delayed() > 0 && !s.out.Overflowed() {
-		d, err := s.step.Deliver()
-		refusal = cmp.Or(refusal, d.Err)
-		if d.Request != nil {
-			batches = append(batches, d.Request.Batches...)
+		delivery, err := s.step.Deliver()
+		refusal = cmp.Or(refusal, delivery.Err)
+		if delivery.Request != nil {
+			batches = append(batches, delivery.Request.Batches...)
 		}
 		if err == nil {
 			err = s.step.Settle()
@@ -151,7 +159,8 @@ func (s *stepMode) deliver(c *command) *Error {
 		}
 	}
 	if batches != nil {
-		s.last.sent(s.step.SendOf(batches[len(batches)-1].Outgoing), batches)
+		lastBatch := batches[len(batches)-1]
+		s.last.sent(s.step.SendOf(lastBatch.Outgoing), batches)
 	}
 	if batches == nil || refusal != kerr.None {
 		s.last.call = nil

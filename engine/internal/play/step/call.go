@@ -6,103 +6,82 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
-	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 )
 
-// Call is one call of a Transactor.
+// Call is one call of a transactional producer, such as a commit.
+//
+// In Java such a call blocks. Nothing can block here, so a call is a list of stages. If a stage has
+// to wait, the call stays in Cluster.waitingCalls, and Cluster.Settle continues it when it can.
 type Call struct {
 	event.Call
 
 	transactor *Transactor
-	stages     []stage // that remain
-	faults     TxnFaults
-	asked      event.TxnAPI // its last request
+	stages     []stage      // the stages that have not finished
+	faults     TxnFaults    // for its next request to the coordinator
+	lastAPI    event.TxnAPI // of its last such request, to recognize a retry
 }
 
-// newCall returns a call, which the producer refuses unless err is kerr.None.
-func (t *Transactor) newCall(kind event.CallKind, err kerr.Code) *Call {
-	return &Call{transactor: t,
-		Call: event.Call{Name: t.Name, TransactionalID: t.TransactionalID, Kind: kind, Err: err}}
-}
-
-// TxnFaults is what goes wrong with a request to the coordinator. The producer then sends it again.
-type TxnFaults struct {
-	DropRequest, DropAck, Delay bool
-	CrashAfter                  CrashPoint // of EndTxn
-}
-
-// CrashPoint is where the coordinator loses power while it ends a transaction.
-type CrashPoint string
-
-// The crash points.
-const (
-	AfterPrepare CrashPoint = "prepare"
-	AfterMarker  CrashPoint = "marker" // the first
-)
-
-// arm returns a stage that applies faults to the next request.
-func (t *Transactor) arm(faults TxnFaults) stage {
-	return func(call *Call) event.Obstacle {
-		call.faults = faults
-		return ""
-	}
-}
-
-// stage is a part of a Call. It runs again until it returns no obstacle. It may set the call's Err,
-// which ends the call.
+// stage is a part of a Call. It returns stageDone, or else what it waits for, and then it runs
+// again later. It ends the call early by setting the call's Err.
 type stage func(*Call) event.Obstacle
 
-// awaitsTurn is a request without a response. It is sent again after the coordinator's next turn.
-const awaitsTurn event.Obstacle = "turn"
+// A stage returns one of these, event.AwaitsAcks or event.AwaitsMarkers.
+const (
+	stageDone event.Obstacle = ""
 
-// run makes a call. Since that blocks in Java, the followers fetch what it waits for, and its
-// markers.
+	// awaitsRetry means that a request has had no response. The producer sends it again after the
+	// coordinator has had its turn to send markers.
+	awaitsRetry event.Obstacle = "turn"
+)
+
+// abortableErrors are the coordinator's errors from which a producer can recover with an abort.
+var abortableErrors = []kerr.Code{
+	kerr.TransactionAbortable,
+	kerr.UnknownMemberID,
+	kerr.IllegalGeneration,
+	kerr.FencedInstanceID,
+}
+
+// newCall returns a call. Unless refusal is kerr.None, it fails with that before its first stage.
+func (t *Transactor) newCall(kind event.CallKind, refusal kerr.Code) *Call {
+	e := event.Call{Name: t.Name, TransactionalID: t.TransactionalID, Kind: kind, Err: refusal}
+	return &Call{Call: e, transactor: t}
+}
+
+// run starts a call. While Java's producer blocks, the followers keep fetching, so run also
+// replicates what the call depends on. The call may still be waiting afterwards.
 func (t *Transactor) run(call *Call, stages ...stage) (*Call, error) {
-	cluster, c := t.cluster, t.cluster.Coordinator()
+	cluster := t.cluster
 	call.stages = stages
-	t.Waiting, t.cluster.waitingCalls = call, append(t.cluster.waitingCalls, call)
+	t.Waiting = call
+	cluster.waitingCalls = append(cluster.waitingCalls, call)
 	t.proceed()
+
 	err := cluster.Settle()
-	var awaited []*meta.Partition
-	if call.Awaits == event.AwaitsAcks {
-		awaited = t.partitions
-	} else if call.Sent {
-		awaited = cluster.markers.unmarkedPartitions(t.TransactionalID)
-	}
-	if awaited != nil {
-		err = errors.Join(err, cluster.Replicate(awaited...))
+	partitions := t.partitionsToReplicate(call)
+	if partitions != nil {
+		err = errors.Join(err, cluster.Replicate(partitions...))
 	}
 	if t.Waiting == call {
 		t.report(call)
 		call.Waited = true
 	}
-	return call, errors.Join(err, c.Err())
+	return call, errors.Join(err, cluster.Coordinator().Err())
 }
 
-// proceed takes the waiting call as far as it can go.
-func (t *Transactor) proceed() {
-	call := t.Waiting
-	call.Awaits = ""
-	for ; len(call.stages) > 0 && call.Err == kerr.None; call.stages = call.stages[1:] {
-		if call.Awaits = call.stages[0](call); call.Awaits != "" {
-			return
-		}
+// partitionsToReplicate returns the partitions whose acks or markers may be missing, or nil.
+func (t *Transactor) partitionsToReplicate(call *Call) []*meta.Partition {
+	switch {
+	case call.Awaits == event.AwaitsAcks:
+		return t.partitions
+	case call.Sent:
+		return t.cluster.markers.unmarkedPartitions(t.TransactionalID)
 	}
-	t.Waiting, t.cluster.waitingCalls = nil, client.Without(t.cluster.waitingCalls, []*Call{call})
-	if call.Sent && call.Err != kerr.None {
-		t.fail(call.Err, !slices.Contains(abortable, call.Err))
-	}
-	if call.Kind != event.CallSend || call.Err != kerr.None || call.Waited {
-		t.report(call)
-	}
+	return nil
 }
-
-// abortable are the coordinator's errors that are not fatal.
-var abortable = []kerr.Code{kerr.TransactionAbortable, kerr.UnknownMemberID, kerr.IllegalGeneration,
-	kerr.FencedInstanceID}
 
 // canProceed reports whether the waiting call's obstacle is gone.
 func (t *Transactor) canProceed() bool {
@@ -116,45 +95,41 @@ func (t *Transactor) canProceed() bool {
 	return true
 }
 
+// proceed runs the waiting call's stages, until one has to wait or the call ends.
+func (t *Transactor) proceed() {
+	call := t.Waiting
+	call.Awaits = stageDone
+	for len(call.stages) > 0 && call.Err == kerr.None {
+		call.Awaits = call.stages[0](call)
+		if call.Awaits != stageDone {
+			return
+		}
+		call.stages = call.stages[1:]
+	}
+	t.endCall(call)
+}
+
+func (t *Transactor) endCall(call *Call) {
+	t.Waiting = nil
+	t.cluster.forgetCall(call)
+	if call.Sent && call.Err != kerr.None {
+		isFatal := !slices.Contains(abortableErrors, call.Err)
+		t.fail(call.Err, isFatal)
+	}
+	// The events of its Produce requests say everything about an ordinary send.
+	isOrdinarySend := call.Kind == event.CallSend && call.Err == kerr.None && !call.Waited
+	if !isOrdinarySend {
+		t.report(call)
+	}
+}
+
+// report emits the call's outcome, or what it waits for.
 func (t *Transactor) report(call *Call) {
-	call.Producer, call.Phase = t.self(), t.Phase
+	call.Producer = t.identity()
+	call.Phase = t.Phase
 	t.cluster.Emit(nil, call.Call)
 }
 
-// ask sends a request to the coordinator, which handles it whenever it arrives.
-func (t *Transactor) ask(call *Call, body *event.TxnMessage,
-	handle func(*sim.Coordinator) error) event.Obstacle {
-	cluster, c, faults := t.cluster, t.cluster.Coordinator(), call.faults
-	body.ID, body.Producer, body.Retry = t.TransactionalID, t.self(), call.asked == body.API
-	call.Sent, call.asked, call.faults = true, body.API, TxnFaults{}
-	cluster.Spend(sim.WriteOperations)
-	if faults.DropRequest || faults.Delay {
-		call.faults.CrashAfter = faults.CrashAfter
-		if faults.DropRequest {
-			cluster.Request(t.Actor(), sim.CoordinatorActor, nil, event.Dropped, *body)
-		} else {
-			held := cluster.Request(t.Actor(), sim.CoordinatorActor, nil, event.Delayed, *body)
-			cluster.delay(func() (Delivery, error) {
-				late := held.ArriveLate(event.Delivered)
-				body.Err = kerr.CodeOf(handle(c))
-				late.Respond(event.Unreachable, *body)
-				return Delivery{Err: body.Err}, c.Err()
-			})
-		}
-		return awaitsTurn
-	}
-	sent := cluster.Request(t.Actor(), sim.CoordinatorActor, nil, event.Delivered, *body)
-	switch body.Err = kerr.CodeOf(handle(c)); {
-	case faults.CrashAfter != "" && body.Err == kerr.None:
-		cluster.crashCoordinatorAt(faults.CrashAfter, t.TransactionalID)
-		return awaitsTurn
-	case faults.DropAck:
-		sent.Respond(event.Dropped, *body)
-		return awaitsTurn
-	}
-	if sent.Respond(event.Delivered, *body); body.Err == kerr.ConcurrentTransactions {
-		return event.AwaitsMarkers
-	}
-	call.Err = body.Err
-	return ""
+func (c *Cluster) forgetCall(call *Call) {
+	c.waitingCalls = client.Without(c.waitingCalls, []*Call{call})
 }

@@ -5,11 +5,11 @@
 //	producing      producer.go, send.go, produce.go, delay.go
 //	consuming      consumer.go, member.go, rebalance.go
 //	brokers        replication.go, election.go
-//	transactions   transactions.go, transactor.go, call.go, markers.go
+//	transactions   transactor.go, call.go, txnrequest.go, transactions.go, markers.go
 //	time           wait.go
 //
 // Unless a comment says otherwise, an error is a failure of the simulation. What a broker answers
-// is a result, and no error.
+// is a result, not an error.
 package step
 
 import (

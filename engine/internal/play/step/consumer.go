@@ -76,7 +76,7 @@ func (c *Consumer) withPosition(partitions []*meta.Partition) []*meta.Partition 
 	return client.Without(partitions, c.withoutPosition(partitions))
 }
 
-// withoutPosition returns the others.
+// withoutPosition returns those of some partitions in which the consumer has no position.
 func (c *Consumer) withoutPosition(partitions []*meta.Partition) (missing []*meta.Partition) {
 	for _, p := range partitions {
 		if !c.HasPosition(p) {

@@ -20,7 +20,7 @@ func (c *Cluster) delay(arrive delayed) { c.delayed = append(c.delayed, arrive) 
 // Delayed returns the number of requests that are in the network.
 func (c *Cluster) Delayed() int { return len(c.delayed) }
 
-// Deliver lets the oldest of them arrive.
+// Deliver lets the oldest delayed request arrive. There must be one.
 func (c *Cluster) Deliver() (Delivery, error) {
 	arrive := c.delayed[0]
 	c.delayed[0] = nil // so that its frame can be collected

@@ -43,7 +43,8 @@ func (c *Consumer) isNew() bool {
 	return c.Member.State == event.Unjoined && c.Member.JoinReason == event.JoinFirst
 }
 
-// sendsHeartbeats reports whether the member does. One that waits for a response needs none.
+// sendsHeartbeats reports whether the member is sending heartbeats. One that waits for a response
+// needs none.
 func (c *Consumer) sendsHeartbeats() bool {
 	return !c.Member.Frozen && !c.Member.IsWaiting() && c.Member.InGeneration()
 }

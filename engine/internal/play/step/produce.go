@@ -66,7 +66,7 @@ func (c *Producer) produce(batches []sim.Outgoing, acks int16, from *Transactor,
 	return p.Request, c.sendNow(p)
 }
 
-// closeUnusedConnections closes those to brokers that have ended, or that lead nothing any more.
+// closeUnusedConnections closes the connections to brokers that have ended, or that lead nothing.
 func (c *Producer) closeUnusedConnections() {
 	maps.DeleteFunc(c.connections, func(to *sim.Node, stream *sim.Stream) bool {
 		leads := func(p *meta.Partition) bool { return p.Leader == to.ID }

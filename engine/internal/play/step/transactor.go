@@ -1,44 +1,42 @@
 package step
 
 import (
-	"cmp"
 	"slices"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )
 
-// Transactor is a Producer with a transactional id. Its fields are what it believes.
+// Transactor is a Producer with a transactional id. Its fields are what it believes, which may be
+// out of date.
 //
-// Each method is a Call, which the caller may make only in a Phase that allows it, or in Abortable
-// or Fatal, and not while another is Waiting. They return only failures of the simulation.
+// Init, Begin, Send, SendOffsets and End each start a Call. The caller must not start one while
+// another is Waiting, or out of order, such as a Send before Begin. A producer whose Phase is
+// Abortable or Fatal refuses by itself what it cannot do, and the Call has the error.
 //
 // Source: TransactionManager, 4.1.0.
 type Transactor struct {
 	*Producer
 	Version  txn.Version
-	InFlight int       // its requests that a leader keeps waiting
+	InFlight int       // how many of its requests the leaders keep waiting
 	Err      kerr.Code // why it is Abortable or Fatal
-	Waiting  *Call     // nil unless a call has not ended
+	Waiting  *Call     // the call that has not ended, or nil
 
-	// Of the current transaction.
+	// These describe the current transaction.
 	partitions []*meta.Partition
-	started    bool                                 // it has sent something
-	unacked    map[*meta.Partition][]batch.Producer // by sequence
+	hasSent    bool                                 // it has sent records or offsets
+	unacked    map[*meta.Partition][]batch.Producer // its batches without an ack, oldest first
 
-	gone bool // its process has ended
+	hasCrashed bool
 }
 
 // NewTransactor returns a producer that has yet to call Init.
-//
-// Errors: only failures of the simulation.
 func (c *Cluster) NewTransactor(name, id string) (*Transactor, error) {
 	if err := c.StartTransactions(); err != nil {
 		return nil, err
@@ -59,128 +57,54 @@ func (c *Cluster) NewTransactor(name, id string) (*Transactor, error) {
 	return t, nil
 }
 
-// Crash ends the producer's process without a word to the coordinator.
+// Crash ends the producer's process. The coordinator is not told.
 func (t *Transactor) Crash() {
-	t.gone, t.cluster.waitingCalls = true, client.Without(t.cluster.waitingCalls, []*Call{t.Waiting})
+	t.hasCrashed = true
+	t.cluster.forgetCall(t.Waiting)
 }
 
-func (t *Transactor) enter(phase event.Phase) {
-	t.Phase = phase
-	t.ReportState()
-}
-
-func (t *Transactor) self() txn.Producer { return txn.Producer{ID: t.ID, Epoch: t.Epoch} }
-
-// setEpoch takes the id and epoch of a response. Each epoch has sequences of its own.
-func (t *Transactor) setEpoch(p txn.Producer) {
-	if p != t.self() {
-		t.ID, t.Epoch, t.Waiting.NewEpoch = p.ID, p.Epoch, true
-		clear(t.Sequences)
-		t.ReportState()
-	}
-}
-
-// Init gets the producer its id and epoch, which fences any other with the same transactional id.
+// Init asks for the producer's id and epoch. That fences any other producer with the same
+// transactional id.
 func (t *Transactor) Init() (*Call, error) {
-	return t.run(t.newCall(event.CallInit, kerr.None), t.init, t.finish)
+	call := t.newCall(event.CallInit, kerr.None)
+	return t.run(call, t.requestEpoch, t.becomeReady)
 }
 
-func (t *Transactor) init(call *Call) event.Obstacle {
-	body := &event.TxnMessage{API: event.InitTransactions}
-	obstacle := t.ask(call, body, func(c *sim.Coordinator) (err error) {
-		timeoutMs := int32(t.cluster.Metadata().Settings.TransactionTimeoutMs)
-		body.Result, err = c.Txns().Init(t.TransactionalID, timeoutMs, body.Producer)
-		return err
-	})
-	if obstacle == "" && call.Err == kerr.None {
-		t.setEpoch(body.Result)
-	}
-	return obstacle
-}
-
-// finish forgets the last transaction.
-func (t *Transactor) finish(*Call) event.Obstacle {
-	t.Err, t.partitions, t.started = kerr.None, nil, false
-	t.enter(event.Ready)
-	clear(t.unacked)
-	return ""
-}
-
-// Begin begins a transaction, which only the producer knows of so far.
+// Begin begins a transaction. It sends nothing, so only the producer knows of it.
 func (t *Transactor) Begin() (*Call, error) {
-	return t.run(t.newCall(event.CallBegin, t.Err), func(*Call) event.Obstacle {
+	begin := func(*Call) event.Obstacle {
 		t.enter(event.InTransaction)
-		return ""
-	})
+		return stageDone
+	}
+	call := t.newCall(event.CallBegin, t.Err)
+	return t.run(call, begin)
 }
 
-// Send adds a send's partitions to the transaction, and has transmit send its batches. It
-// calls transmit again once that can succeed, if a leader has answered CONCURRENT_TRANSACTIONS.
+// Send adds a send's partitions to the transaction, and then calls transmit to send its batches. If
+// a leader answers CONCURRENT_TRANSACTIONS, it calls transmit again when the markers of the
+// previous transaction are written. Either call may come after Send has returned.
 func (t *Transactor) Send(s *Send, transmit func() []*sim.Batch) (*Call, error) {
 	added := client.Without(s.Partitions(), t.partitions)
-	add := func(call *Call) event.Obstacle {
-		if t.Version == txn.V2 || added == nil {
-			return ""
-		}
-		body := &event.TxnMessage{API: event.AddPartitionsToTxn, Partitions: sim.PartitionNames(added)}
-		return t.ask(call, body, func(c *sim.Coordinator) error {
-			return cmp.Or(c.Txns().AddPartitions(t.TransactionalID, body.Producer, namesOf(added))...)
-		})
-	}
-	return t.run(t.newCall(event.CallSend, t.Err), add, func(call *Call) event.Obstacle {
-		t.partitions, t.started = append(t.partitions, client.Without(added, t.partitions)...), true
+	add := func(call *Call) event.Obstacle { return t.addPartitions(call, added) }
+	produce := func(call *Call) event.Obstacle {
+		missing := client.Without(added, t.partitions) // none if this stage has run before
+		t.partitions = append(t.partitions, missing...)
+		t.hasSent = true
 		call.Sent = true
-		for _, b := range transmit() {
+		batches := transmit()
+		for _, b := range batches {
 			if b.Response != nil && b.Result.Code == kerr.ConcurrentTransactions {
 				return event.AwaitsMarkers
 			}
 		}
-		return ""
-	})
+		return stageDone
+	}
+	call := t.newCall(event.CallSend, t.Err)
+	return t.run(call, add, produce)
 }
 
-// handleResponse takes note of the response to a batch. It leaves an error that Java's producer
-// would retry to the caller, who may send the batch again.
-//
-// Source: TransactionManager.canRetry and handleFailedBatch, 4.1.0.
-func (t *Transactor) handleResponse(b *sim.Batch) {
-	unacked := t.unacked[b.Partition]
-	i := slices.Index(unacked, client.ProducerOf(b.Records))
-	if i < 0 || t.gone {
-		return
-	}
-	switch code := b.Result.Code; {
-	case code == kerr.None:
-		t.unacked[b.Partition] = slices.Delete(unacked, i, i+1)
-	case code == kerr.OutOfOrderSequenceNumber && i > 0, slices.Contains(retriable, code):
-	default:
-		t.fail(code, code == kerr.InvalidProducerIDMapping)
-	}
-}
-
-var retriable = []kerr.Code{kerr.ConcurrentTransactions, kerr.RequestTimedOut,
-	kerr.NotLeaderOrFollower, kerr.NotEnoughReplicas, kerr.NotEnoughReplicasAfterAppend,
-	kerr.KafkaStorageError}
-
-func (t *Transactor) fail(err kerr.Code, fatal bool) {
-	if t.Phase == event.Fatal || t.Phase == event.Abortable && !fatal {
-		return
-	}
-	if t.Err = err; fatal {
-		t.enter(event.Fatal)
-	} else {
-		t.enter(event.Abortable)
-	}
-	t.cluster.Emit(nil, event.TxnFailed{Name: t.Name, Fatal: fatal, Err: err})
-}
-
-func (t *Transactor) hasUnacked() bool {
-	return slices.ContainsFunc(t.partitions,
-		func(p *meta.Partition) bool { return len(t.unacked[p]) > 0 })
-}
-
-// SendOffsets adds a consumer's positions to the transaction. With none, it
-// sends nothing. The faults are those of the TxnOffsetCommit.
+// SendOffsets adds a consumer's positions to the transaction. If the consumer has none, it sends
+// nothing. The faults apply to the TxnOffsetCommit request.
 func (t *Transactor) SendOffsets(from *Consumer, faults TxnFaults) (*Call, error) {
 	var partitions []*meta.Partition
 	for _, topic := range from.Topics {
@@ -190,83 +114,145 @@ func (t *Transactor) SendOffsets(from *Consumer, faults TxnFaults) (*Call, error
 	if len(partitions) == 0 {
 		return t.run(call)
 	}
-	commit := from.NewCommit(partitions, false)
-	member, generation := from.joinedAs, from.joinedGeneration
-	add := func(call *Call) event.Obstacle {
-		if t.Version == txn.V2 {
-			return ""
-		}
-		body := &event.TxnMessage{API: event.AddOffsetsToTxn, Group: from.Group}
-		return t.ask(call, body, func(c *sim.Coordinator) error {
-			return c.Txns().AddOffsets(t.TransactionalID, body.Producer, from.Group)
-		})
-	}
-	return t.run(call, add, t.arm(faults), func(call *Call) event.Obstacle {
-		t.started = true
-		body := &event.TxnMessage{API: event.TxnOffsetCommit, Consumer: from.Self(), Group: from.Group,
-			Partitions: commit.Event.Partitions, Offsets: commit.Event.Offsets}
-		return t.ask(call, body, func(c *sim.Coordinator) error {
-			req := &group.Commit{Identity: member, Generation: generation,
-				Offsets: slices.Clone(commit.Request.Offsets)}
-			t.cluster.markers.noteOffsets(t.TransactionalID, req)
-			body.Offset = c.CommitOffsets(t.TransactionalID, body.Producer, t.Version, req)
-			return req.Offsets[0].Err
-		})
-	})
+	offsets := from.NewCommit(partitions, false)
+	offsets.Request.Identity = from.joinedAs
+	offsets.Request.Generation = from.joinedGeneration
+
+	add := func(call *Call) event.Obstacle { return t.addOffsets(call, from.Group) }
+	commit := func(call *Call) event.Obstacle { return t.commitOffsets(call, from.Group, offsets) }
+	return t.run(call, add, injectFaults(faults), commit)
 }
 
-// End commits or aborts the transaction, once its batches have their responses.
+// End commits or aborts the transaction, once no leader keeps a request of the producer waiting.
+// The faults apply to the EndTxn request.
 //
 // Differs from Kafka: after INVALID_PRODUCER_EPOCH, Java's producer refuses a commit by itself.
-// This one asks, so that the coordinator is seen to refuse it.
+// This one sends it, so that the transcript shows the coordinator's refusal.
 func (t *Transactor) End(commit bool, faults TxnFaults) (*Call, error) {
-	call, phase, mustBump := t.newCall(event.CallAbort, kerr.None), event.Aborting, false
+	kind := event.CallAbort
+	phase := event.Aborting
 	if commit {
-		call.Kind, phase = event.CallCommit, event.Committing
+		kind = event.CallCommit
+		phase = event.Committing
 	}
-	flush := func(call *Call) event.Obstacle {
-		switch isStale := t.Err == kerr.InvalidProducerEpoch; {
-		case t.Phase == event.Fatal, commit && t.Phase == event.Abortable && !isStale:
-			call.Err = t.Err
-		case t.InFlight > 0:
-			return event.AwaitsAcks
-		case commit && t.hasUnacked() && !isStale:
-			call.Err = kerr.RequestTimedOut // Java's producer would hold the commit back until then
-		default: // under version 1, only a new epoch closes a gap in the sequences
-			mustBump = t.Version == txn.V1 && t.hasUnacked()
-			t.enter(phase)
-		}
-		return ""
+	needsNewEpoch := false
+	beginEnding := func(*Call) event.Obstacle {
+		// A batch without an ack may have left a gap in the sequences, which only a new epoch closes.
+		// Under transaction.version 2, every EndTxn starts one.
+		needsNewEpoch = t.Version == txn.V1 && t.hasUnacked()
+		t.enter(phase)
+		return stageDone
 	}
-	end := func(call *Call) event.Obstacle {
-		if !t.started {
-			return ""
+	bumpEpoch := func(call *Call) event.Obstacle {
+		if !needsNewEpoch {
+			return stageDone
 		}
-		body := &event.TxnMessage{API: event.EndTxn, Commit: commit}
-		obstacle := t.ask(call, body, func(c *sim.Coordinator) (err error) {
-			before := c.Transaction(t.TransactionalID)
-			body.Result, err = c.Txns().End(txn.End{ID: t.TransactionalID, Producer: body.Producer,
-				Commit: commit, Version: t.Version})
-			body.Repeat = err == nil && before.State != txn.Ongoing && before.Producer == body.Result
-			return err
-		})
-		if obstacle == "" && call.Err == kerr.None {
-			t.setEpoch(body.Result)
-		}
-		return obstacle
+		return t.requestEpoch(call)
 	}
-	bump := func(call *Call) event.Obstacle {
-		if !mustBump {
-			return ""
-		}
-		return t.init(call)
-	}
-	return t.run(call, flush, t.arm(faults), end, bump, t.finish)
+	call := t.newCall(kind, kerr.None)
+	return t.run(call,
+		t.flush, beginEnding, injectFaults(faults), t.requestEnd, bumpEpoch, t.becomeReady)
 }
 
-func namesOf(partitions []*meta.Partition) (names []txn.Partition) {
-	for _, p := range partitions {
-		names = append(names, sim.TopicPartition(p))
+// flush is the first stage of End. It waits for the requests in flight, and fails the call if the
+// transaction cannot end in that way.
+func (t *Transactor) flush(call *Call) event.Obstacle {
+	leavesToCoordinator := t.Err == kerr.InvalidProducerEpoch // see End
+	checksCommit := call.Kind == event.CallCommit && !leavesToCoordinator
+	switch {
+	case t.Phase == event.Fatal, checksCommit && t.Phase == event.Abortable:
+		call.Err = t.Err
+	case t.InFlight > 0:
+		return event.AwaitsAcks
+	case checksCommit && t.hasUnacked():
+		// Java's producer would wait for the missing ack until the commit times out.
+		call.Err = kerr.RequestTimedOut
 	}
-	return names
+	return stageDone
+}
+
+// becomeReady is the last stage of Init and End. It forgets the transaction, and any error.
+func (t *Transactor) becomeReady(*Call) event.Obstacle {
+	t.Err = kerr.None
+	t.partitions = nil
+	t.hasSent = false
+	clear(t.unacked)
+	t.enter(event.Ready)
+	return stageDone
+}
+
+// retriableErrors are a leader's errors after which Java's producer sends a batch again.
+var retriableErrors = []kerr.Code{
+	kerr.ConcurrentTransactions,
+	kerr.RequestTimedOut,
+	kerr.NotLeaderOrFollower,
+	kerr.NotEnoughReplicas,
+	kerr.NotEnoughReplicasAfterAppend,
+	kerr.KafkaStorageError,
+}
+
+// handleResponse acts on the response to a batch. An error fails the transaction, unless Java's
+// producer would retry. The batch then stays without an ack, and a script may send it again.
+//
+// Source: TransactionManager.canRetry and handleFailedBatch, 4.1.0.
+func (t *Transactor) handleResponse(b *sim.Batch) {
+	unacked := t.unacked[b.Partition]
+	i := slices.Index(unacked, client.ProducerOf(b.Records))
+	if i < 0 || t.hasCrashed {
+		return
+	}
+	code := b.Result.Code
+	if code == kerr.None {
+		t.unacked[b.Partition] = slices.Delete(unacked, i, i+1)
+		return
+	}
+	followsMissingBatch := code == kerr.OutOfOrderSequenceNumber && i > 0
+	if followsMissingBatch || slices.Contains(retriableErrors, code) {
+		return
+	}
+	isFatal := code == kerr.InvalidProducerIDMapping
+	t.fail(code, isFatal)
+}
+
+// hasUnacked reports whether a batch of the transaction lacks its ack.
+func (t *Transactor) hasUnacked() bool {
+	for _, p := range t.partitions {
+		if len(t.unacked[p]) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// fail makes the producer Abortable or Fatal. It keeps an earlier error that is at least as severe.
+func (t *Transactor) fail(code kerr.Code, isFatal bool) {
+	phase := event.Abortable
+	if isFatal {
+		phase = event.Fatal
+	}
+	if t.Phase == event.Fatal || t.Phase == phase {
+		return
+	}
+	t.Err = code
+	t.enter(phase)
+	t.cluster.Emit(nil, event.TxnFailed{Name: t.Name, Fatal: isFatal, Err: code})
+}
+
+func (t *Transactor) enter(phase event.Phase) {
+	t.Phase = phase
+	t.ReportState()
+}
+
+func (t *Transactor) identity() txn.Producer { return txn.Producer{ID: t.ID, Epoch: t.Epoch} }
+
+// setIdentity adopts the id and epoch of a response. If they are new, the sequences restart at 0.
+func (t *Transactor) setIdentity(p txn.Producer) {
+	if p == t.identity() {
+		return
+	}
+	t.ID = p.ID
+	t.Epoch = p.Epoch
+	t.Waiting.NewEpoch = true
+	clear(t.Sequences)
+	t.ReportState()
 }
