@@ -1,0 +1,194 @@
+package client_test
+
+import (
+	"slices"
+	"testing"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/kerr"
+)
+
+// fakeMode implements client.Mode. It treats every request alike, and records the outcomes.
+type fakeMode struct {
+	plan     client.Exchange
+	outcomes []kerr.Code
+}
+
+func (m *fakeMode) PlanExchange(api string) client.Exchange {
+	x := m.plan
+	x.API = api
+	return x
+}
+
+func (m *fakeMode) ExchangeEnded(_ client.Exchange, outcome kerr.Code) {
+	m.outcomes = append(m.outcomes, outcome)
+}
+
+func (*fakeMode) PartitionsGivenUp([]*meta.Partition) {}
+
+// fixture is the only member of the group g, on a cluster of which only the coordinator runs.
+type fixture struct {
+	coordinator *sim.Coordinator
+	member      *client.Member
+	mode        fakeMode
+	events      []event.Event
+}
+
+func newFixture(t *testing.T) *fixture {
+	t.Helper()
+	f := &fixture{}
+	cfg := sim.Config{
+		Settings: meta.Defaults(meta.Scenario),
+		Observe:  func(e event.Event) { f.events = append(f.events, e) },
+	}
+	cluster := sim.New(cfg, nil) // no broker starts, so it needs no sim.Mode
+	started := event.ConsumerStarted{
+		Consumer: event.Consumer{Name: "c"},
+		Group:    "g",
+		IsMember: true,
+		Topic:    sim.Topic,
+		Settings: client.DefaultSettings(cfg.Settings.Consumers),
+	}
+	consumer, err := client.NewPool(cluster).StartConsumer(started, &f.mode)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f.coordinator = cluster.Coordinator()
+	f.member = consumer.Member
+	return f
+}
+
+// receive returns the response to the member's JoinGroup or SyncGroup.
+func (f *fixture) receive(t *testing.T) *client.Response {
+	t.Helper()
+	f.coordinator.Groups().Poll()
+	response := f.member.Receive()
+	if response == nil {
+		t.Fatal("the member is still waiting")
+	}
+	return response
+}
+
+// rebalance gives the member the topic's only partition, and forgets the events up to then.
+func (f *fixture) rebalance(t *testing.T) {
+	t.Helper()
+	f.member.SendJoin(event.JoinFirst)
+	joined := f.receive(t).Joined
+	f.member.SendSync(joined, func(string) int { return 1 })
+	assigned := f.receive(t).Assigned
+	f.member.TakeAssignment(assigned)
+	f.events = nil
+	f.mode.outcomes = nil
+}
+
+// exchangeCase is a plan for a request, and what must follow from it.
+type exchangeCase struct {
+	plan         client.Exchange
+	outcome      kerr.Code
+	messages     []event.Fate // of the request, and of the response if there is one
+	isCarriedOut bool
+}
+
+var exchangeCases = map[string]exchangeCase{
+	"no fault": {
+		messages:     []event.Fate{event.Delivered, event.Delivered},
+		isCarriedOut: true,
+	},
+	"a dropped request": {
+		plan:     client.Exchange{Request: event.Dropped, Refusal: client.NetworkException},
+		outcome:  client.NetworkException,
+		messages: []event.Fate{event.Dropped},
+	},
+	"a dropped response": {
+		plan:         client.Exchange{Response: event.Dropped},
+		outcome:      client.NetworkException,
+		messages:     []event.Fate{event.Delivered, event.Dropped},
+		isCarriedOut: true,
+	},
+	"a refusal": {
+		plan:     client.Exchange{Refusal: kerr.RebalanceInProgress},
+		outcome:  kerr.RebalanceInProgress,
+		messages: []event.Fate{event.Delivered, event.Delivered},
+	},
+}
+
+// checkExchange checks the messages of one exchange, and its outcome for the consumer and the mode.
+func (f *fixture) checkExchange(t *testing.T, outcome kerr.Code, want exchangeCase) {
+	t.Helper()
+	if outcome != want.outcome || !slices.Equal(f.mode.outcomes, []kerr.Code{want.outcome}) {
+		t.Errorf("the consumer got %v and the mode %v, want %v", outcome, f.mode.outcomes, want.outcome)
+	}
+	var fates []event.Fate
+	for _, e := range f.events {
+		if message, ok := e.What.(event.Message); ok {
+			fates = append(fates, message.Fate)
+		}
+	}
+	if !slices.Equal(fates, want.messages) {
+		t.Errorf("the messages have the fates %v, want %v", fates, want.messages)
+	}
+}
+
+func TestACommitIsStoredUnlessItsRequestIsDroppedOrRefused(t *testing.T) {
+	for name, c := range exchangeCases {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t)
+			f.rebalance(t)
+			p := f.member.Owned[0]
+			f.member.SetPosition(p, event.Positioned{Offset: 7})
+			outcome := f.member.SendCommit(c.plan, f.member.NewCommit(f.member.Owned, false))
+
+			f.checkExchange(t, outcome, c)
+			isStored := f.coordinator.Committed("g", p).Offset == 7
+			if isStored != c.isCarriedOut {
+				t.Errorf("stored: got %t, want %t", isStored, c.isCarriedOut)
+			}
+		})
+	}
+}
+
+func TestAJoinAddsTheMemberUnlessItsRequestIsDroppedOrRefused(t *testing.T) {
+	for name, c := range exchangeCases {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t)
+			f.mode.plan = c.plan
+			f.member.SendJoin(event.JoinFirst)
+			outcome := f.receive(t).Err
+
+			f.checkExchange(t, outcome, c)
+			isAdded := len(f.coordinator.Group("g").Members) == 1
+			if isAdded != c.isCarriedOut {
+				t.Errorf("added: got %t, want %t", isAdded, c.isCarriedOut)
+			}
+			if outcome != kerr.None && !f.member.MustJoin() {
+				t.Error("the member would not try again")
+			}
+		})
+	}
+}
+
+func TestARoutineHeartbeatLeavesNoEvent(t *testing.T) {
+	f := newFixture(t)
+	f.rebalance(t)
+	outcome, isNews := f.member.Heartbeat()
+	if outcome != kerr.None || isNews {
+		t.Errorf("got %v, and isNews is %t", outcome, isNews)
+	}
+	if f.events != nil || f.mode.outcomes != nil {
+		t.Errorf("got the events %v, and the mode got %v", f.events, f.mode.outcomes)
+	}
+}
+
+func TestAHeartbeatWithAFaultIsReportedEvenIfItSucceeds(t *testing.T) {
+	f := newFixture(t)
+	f.rebalance(t)
+	f.mode.plan = client.Exchange{DelayMs: 100, HasFault: true}
+	outcome, isNews := f.member.Heartbeat()
+	if !isNews {
+		t.Error("the heartbeat counts as routine")
+	}
+	f.checkExchange(t, outcome, exchangeCase{messages: []event.Fate{event.Delivered, event.Delivered}})
+}
