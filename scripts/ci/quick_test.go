@@ -24,8 +24,10 @@ func TestQuickChoosesTheTestsNearAnEdit(t *testing.T) {
 	packages := []goPackage{
 		tested("engine/model"),
 		{ImportPath: "kaenlog/engine/story", Deps: []string{"kaenlog/engine/model"}},
-		tested("engine/run", "engine/story", "engine/model"),
-		tested("engine/cli", "engine/run", "engine/story", "engine/model"),
+		tested("engine/run", "engine/story", "engine/model", "engine/mode"),
+		tested("engine/cli", "engine/run", "engine/story", "engine/model", "engine/mode"),
+		{ImportPath: "kaenlog/engine/mode", XTestGoFiles: []string{"a_test.go"},
+			XTestImports: []string{"kaenlog/engine/run"}},
 		{ImportPath: "kaenlog/engine/helper"},
 		{ImportPath: "kaenlog/engine/other", XTestGoFiles: []string{"a_test.go"},
 			XTestImports: []string{"kaenlog/engine/helper"}},
@@ -50,7 +52,8 @@ func TestQuickChoosesTheTestsNearAnEdit(t *testing.T) {
 	for file, want := range map[string]quickPlan{
 		"engine/story/story.go":        goTests("run"),
 		"engine/model/model.go":        goTests("model", "run"),
-		"engine/run/run.go":            goTests("cli", "run"),
+		"engine/run/run.go":            goTests("cli", "mode", "run"),
+		"engine/mode/mode.go":          goTests("mode", "run"),
 		"engine/run/run_test.go":       goTests("run"),
 		"engine/run/testdata/a/b.klog": goTests("run"),
 		"engine/helper/helper.go":      goTests("other"),

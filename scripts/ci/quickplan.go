@@ -75,6 +75,9 @@ func packageOf(file string, packages []goPackage) (goPackage, bool) {
 
 // nearestUsers returns the lowest packages that have tests and use the edited package. It leaves
 // out a package that depends on another such user. For the story, that leaves play/run and demo.
+//
+// The edited package may itself depend on a user, as play/run does on play/kafka, whose tests play
+// scripts. Such a user is no reason to leave another out.
 func nearestUsers(edited goPackage, packages []goPackage) []string {
 	var users []goPackage
 	for _, p := range packages {
@@ -85,8 +88,11 @@ func nearestUsers(edited goPackage, packages []goPackage) []string {
 	}
 	var nearest []string
 	for _, p := range users {
-		isBelow := func(other goPackage) bool { return slices.Contains(p.Deps, other.ImportPath) }
-		if !slices.ContainsFunc(users, isBelow) {
+		isBetween := func(other goPackage) bool {
+			return slices.Contains(p.Deps, other.ImportPath) &&
+				!slices.Contains(edited.Deps, other.ImportPath)
+		}
+		if !slices.ContainsFunc(users, isBetween) {
 			nearest = append(nearest, p.ImportPath)
 		}
 	}

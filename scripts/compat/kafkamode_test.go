@@ -16,11 +16,15 @@ import (
 	"kaenlog/scripts/site/source"
 )
 
-// kafkaModeTests are the folders of the test scripts that a release records, by the prefix that
-// their records get.
+// kafkaModeTestdata has the test scripts of Kafka mode's clients and brokers.
+const kafkaModeTestdata = "engine/internal/play/kafka/testdata"
+
+// kafkaModeTests are the folders of the test scripts that a release records, each with the prefix
+// that its records get.
 var kafkaModeTests = map[string]string{
-	"engine":  "engine/internal/play/run/testdata",
-	"referee": "scripts/referee/cluster/testdata",
+	kafkaModeTestdata:                   "engine",
+	"engine/internal/play/run/testdata": "engine",
+	"scripts/referee/cluster/testdata":  "referee",
 }
 
 // A Kafka-mode script keeps its transcripts. Of its story, only the names and types are recorded,
@@ -78,7 +82,7 @@ func kafkaModeScripts(t *testing.T) map[string]string {
 		}
 		add("preset-"+name, p.Script)
 	}
-	for prefix, dir := range kafkaModeTests {
+	for dir, prefix := range kafkaModeTests {
 		check(t, fs.WalkDir(repo, dir, func(path string, _ fs.DirEntry, err error) error {
 			name, isScript := strings.CutSuffix(filepath.Base(path), ".klog")
 			if err != nil || !isScript {
@@ -100,7 +104,7 @@ func requireEveryCommand(t *testing.T, scripts map[string]string) {
 	}
 	for _, command := range kafkaModeSession(t).Complete("") {
 		if !slices.Contains(used, command) {
-			t.Fatalf("no Kafka-mode script uses %s: add one to %s", command, kafkaModeTests["engine"])
+			t.Fatalf("no Kafka-mode script uses %s: add one to %s", command, kafkaModeTestdata)
 		}
 	}
 }

@@ -11,7 +11,7 @@ import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
-const script = join(root, "engine/internal/play/run/testdata/kafka/language-everything.klog");
+const script = join(root, "engine/internal/play/kafka/testdata/language-everything.klog");
 
 ciTest("a script in Kafka mode has the native transcript, steps and story", async (t) => {
   const binary = join(makeFolder(), "klog");

@@ -207,13 +207,12 @@ func TestKafkaModesModelMatchesTheDisksAfterEachLine_CI(t *testing.T) {
 // eventsOf collects a session's events, without what only brings its views up to date.
 func eventsOf(s *Session) *[]event.Event {
 	var all []event.Event
-	s.config.Observe = func(e event.Event) {
-		s.observe(e)
+	s.AddObserver(func(e event.Event) {
 		if _, isPause := e.What.(event.Paused); !isPause {
 			e.Logs = nil
 			all = append(all, e)
 		}
-	}
+	})
 	return &all
 }
 

@@ -33,12 +33,12 @@ func newProbe(o Options) *probe {
 	s := &probe{Session: New(o), unwatched: New(Options{Thai: o.Thai, Unwatched: true}),
 		groups: map[event.Consumer]string{}, read: map[event.Consumer][]readRecord{},
 		topics: map[string][]string{}}
-	s.config.Observe = func(e event.Event) {
-		if s.note(e); s.onEvent != nil {
+	s.AddObserver(func(e event.Event) {
+		s.note(e)
+		if s.onEvent != nil {
 			s.onEvent(e)
 		}
-		s.observe(e)
-	}
+	})
 	return s
 }
 

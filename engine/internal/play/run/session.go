@@ -118,6 +118,22 @@ func New(o Options) *Session {
 // Play parses a whole script and then runs it: see scenario.Play.
 func Play(script []byte, o Options) *Session {
 	s := New(o)
+	s.RunScript(script)
+	return s
+}
+
+// AddObserver passes each event of the cluster to a function, before the model applies it. Tests
+// use it to see what a script cannot expect. Call it before the first command.
+func (s *Session) AddObserver(observe func(event.Event)) {
+	next := s.config.Observe
+	s.config.Observe = func(e event.Event) {
+		observe(e)
+		next(e)
+	}
+}
+
+// RunScript does the work of Play, in a session that has run nothing yet.
+func (s *Session) RunScript(script []byte) {
 	commands, errs := s.Parser.Script(script)
 	for _, err := range errs {
 		s.Reject(syntaxError(err))
@@ -129,7 +145,6 @@ func Play(script []byte, o Options) *Session {
 			break
 		}
 	}
-	return s
 }
 
 // Reject gives the reasons why nothing will run.

@@ -1,4 +1,4 @@
-package run
+package kafka_test
 
 import (
 	"fmt"
@@ -9,24 +9,19 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/play/sim"
 )
 
 // loopEvents plays the commands between semicolons in Kafka mode, and returns what has happened.
-func loopEvents(t *testing.T, script string, o Options) (all []event.Event) {
+func loopEvents(t *testing.T, script string, o run.Options) (all []event.Event) {
 	t.Helper()
-	s := New(o)
-	s.config.Observe = func(e event.Event) {
-		if s.observe(e); e.What != (event.Paused{}) {
+	play(t, inKafkaMode("auto.offset.reset=earliest;"+script), o, func(e event.Event) {
+		if e.What != (event.Paused{}) {
 			e.Logs = nil // the end of a wait lists them early
 			all = append(all, e)
 		}
-	}
-	for line := range strings.SplitSeq("config mode=kafka auto.offset.reset=earliest;"+script, ";") {
-		if _, err := s.RunLine(line); err != nil {
-			t.Fatalf("%s\n%s: %s", script, line, err.Message)
-		}
-	}
+	})
 	return all
 }
 
@@ -50,7 +45,7 @@ func TestAConsumersExceptions(t *testing.T) {
 			"; consumer d --group g partition.assignment.strategy=roundrobin",
 	} {
 		var got []string
-		for _, e := range loopEvents(t, script+"; wait 70s", Options{Unwatched: true}) {
+		for _, e := range loopEvents(t, script+"; wait 70s", run.Options{Unwatched: true}) {
 			if threw, ok := e.What.(event.ConsumerThrew); ok {
 				got = append(got, threw.Exception)
 			}
@@ -63,13 +58,15 @@ func TestAConsumersExceptions(t *testing.T) {
 
 func TestIdleConsumersLeaveNoEvents(t *testing.T) {
 	all := loopEvents(t, "config replicas=3 partitions=3; consumer c --group g; consumer d;"+
-		"send a; wait 11m; expect processed=a", Options{Unwatched: true})
-	if last := all[len(all)-1]; last.TimeMs > sim.StartMs+60_000 {
+		"send a; wait 11m; expect processed=a", run.Options{Unwatched: true})
+	last := all[len(all)-1]
+	if last.TimeMs > sim.StartMs+60_000 {
 		t.Errorf("after %d ms: %#v", last.TimeMs-sim.StartMs, last.What)
 	}
 }
 
-// randomGroupHistory troubles a group that commits only finished work, and then leaves it in peace.
+// randomGroupHistory returns a script with random faults in a group that commits only finished
+// work. It then ends the faults, and expects the group to catch up.
 func randomGroupHistory(seed uint64) string {
 	r := rand.New(rand.NewPCG(seed, 0))
 	pick := func(words string) string {
@@ -86,7 +83,8 @@ func randomGroupHistory(seed uint64) string {
 		"config partition.assignment.strategy=" + pick("range|roundrobin|cooperative-sticky"),
 		start("x"), start("y"), start("z"), "load 2/s"}
 	for range 10 {
-		name, wait := pick("x|y|z"), pick("wait 2s|wait 2s;wait 5s|wait 30ms")
+		name := pick("x|y|z")
+		wait := pick("wait 2s|wait 2s;wait 5s|wait 30ms")
 		rule := fmt.Sprintf("fault %s,%s,%s", pick("Fetch|ListOffsets|OffsetForLeaderEpoch|JoinGroup|"+
 			"SyncGroup|Heartbeat|LeaveGroup|OffsetCommit|OffsetFetch"),
 			pick("drop-request|drop-response|delay=4s|error=UNKNOWN_TOPIC_OR_PARTITION"),
@@ -103,9 +101,9 @@ func randomGroupHistory(seed uint64) string {
 func TestAGroupRecoversAndSkipsNothing_CI(t *testing.T) {
 	for seed := range uint64(8) {
 		script := randomGroupHistory(seed)
-		whole := loopEvents(t, script, Options{Story: true})
+		whole := loopEvents(t, script, run.Options{Story: true})
 		split := loopEvents(t, strings.ReplaceAll(script, "wait 2s", "wait 1s;wait 1s"),
-			Options{Unwatched: true})
+			run.Options{Unwatched: true})
 		for i := range whole {
 			if !reflect.DeepEqual(whole[i], split[i]) {
 				t.Fatalf("%s\nwith long waits: %#v\nwith short ones: %#v", script, whole[i], split[i])

@@ -1,24 +1,24 @@
-package run
+package kafka_test
 
 import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/play/sim"
 )
 
 // sendHistory is what expect cannot see of a Java producer.
 type sendHistory struct {
-	values  []string // of the records, by id
-	batches []string // the same
-	numbers []batch.Producer
+	values  []string         // each record's value, in the order of their ids
+	batches []string         // each batch's values, in the order of their ids
+	numbers []batch.Producer // each batch's latest producer id, epoch and sequence
 
 	log       string   // the leaders' appends, as in "[a b]e1[c]", with an epoch unless it is 0
 	callbacks []string // as in "a=0" and "b=TimeoutException"
@@ -37,7 +37,8 @@ func (h *sendHistory) observe(e event.Event) {
 		for _, id := range what.Records {
 			values = append(values, h.values[id-1])
 		}
-		h.batches, h.numbers = append(h.batches, fmt.Sprint(values)), append(h.numbers, what.Producer)
+		h.batches = append(h.batches, fmt.Sprint(values))
+		h.numbers = append(h.numbers, what.Producer)
 	case event.BatchRenumbered:
 		h.numbers[what.Batch-1] = what.Producer
 	case event.ProduceHandled:
@@ -57,10 +58,12 @@ func (h *sendHistory) observe(e event.Event) {
 func (h *sendHistory) handled(ms int64, batches []event.ProducedBatch) {
 	request := fmt.Sprint(ms, ":")
 	for _, b := range batches {
-		if request += h.batches[b.ID-1]; b.Written.Size == 0 {
+		request += h.batches[b.ID-1]
+		if b.Written.Size == 0 {
 			continue
 		}
-		if epoch := h.numbers[b.ID-1].Epoch; epoch > 0 {
+		epoch := h.numbers[b.ID-1].Epoch
+		if epoch > 0 {
 			h.log += fmt.Sprint("e", epoch)
 		}
 		h.log += h.batches[b.ID-1]
@@ -71,38 +74,16 @@ func (h *sendHistory) handled(ms int64, batches []event.ProducedBatch) {
 // playSends plays a script, by whose end each record must have had one callback.
 func playSends(t *testing.T, script string) *sendHistory {
 	t.Helper()
-	s, h := New(Options{Unwatched: true}), &sendHistory{}
-	s.config.Observe = func(e event.Event) { h.observe(e); s.observe(e) }
-	commands, errs := s.Parser.Script([]byte(script))
-	for _, err := range errs {
-		t.Fatalf("%+v in\n%s", err, script)
-	}
-	for _, c := range commands {
-		s.Run(c)
-	}
-	for _, err := range s.Errors {
-		t.Errorf("%+v in\n%s", err, script)
-	}
+	h := &sendHistory{}
+	play(t, script, run.Options{Unwatched: true}, h.observe)
 	if len(h.callbacks) != len(h.values) {
 		t.Errorf("%d callbacks for %d records in\n%s", len(h.callbacks), len(h.values), script)
 	}
 	return h
 }
 
-func playSendsFile(t *testing.T, name string) *sendHistory {
-	t.Helper()
-	script, err := os.ReadFile(name + ".klog")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return playSends(t, string(script))
-}
-
-// playSendsLine plays what follows "config mode=kafka", with semicolons between its lines.
-func playSendsLine(t *testing.T, script string) *sendHistory {
-	t.Helper()
-	return playSends(t, "config mode=kafka "+strings.ReplaceAll(script, ";", "\n"))
-}
+// refereeScripts holds the scripts that are also played on a real Kafka cluster.
+const refereeScripts = "../../../../scripts/referee/cluster/testdata/"
 
 func TestSenderHasJavasBatchesEpochsAndCallbacks(t *testing.T) {
 	for _, c := range []struct{ name, log, callbacks string }{
@@ -127,8 +108,9 @@ func TestSenderHasJavasBatchesEpochsAndCallbacks(t *testing.T) {
 		{"buffer-exhausted", "[a][b]", "c=BufferExhaustedException a=0 b=1"},
 		{"not-retriable", "[first]e1[b]e1[c]", "first=0 a=InvalidRecordException b=1 c=2"},
 	} {
-		h := playSendsFile(t, "../../../../scripts/referee/cluster/testdata/client-"+c.name)
-		if got := strings.Join(h.callbacks, " "); h.log != c.log || got != c.callbacks {
+		h := playSends(t, readScript(t, refereeScripts+"client-"+c.name+".klog"))
+		got := strings.Join(h.callbacks, " ")
+		if h.log != c.log || got != c.callbacks {
 			t.Errorf("%s: got %s and %s, want %s and %s", c.name, h.log, got, c.log, c.callbacks)
 		}
 	}
@@ -144,8 +126,9 @@ func TestSenderRetriesWhatJavaDoesInAnOutage(t *testing.T) {
 		"followers-cut-off":        "TimeoutException NotEnoughReplicasException",
 		"followers-cut-off-expiry": "TimeoutException NotEnoughReplicasException",
 	} {
-		h := playSendsFile(t, "testdata/kafka/producer-"+name)
-		if got := strings.Join(h.retried, " "); got != want {
+		h := playSends(t, readScript(t, "testdata/producer-"+name+".klog"))
+		got := strings.Join(h.retried, " ")
+		if got != want {
 			t.Errorf("%s: retried %s, want %s", name, got, want)
 		}
 		for _, c := range h.callbacks {
@@ -178,10 +161,11 @@ func TestSenderRequests(t *testing.T) {
 		{"a load does not drift", "", "linger.ms=0", "load 3/s; wait 1001ms; load 0",
 			"1001:[n1] 1334:[n2] 1667:[n3] 2001:[n4]"},
 	} {
-		h := playSendsLine(t, fmt.Sprintf(
-			"network.latency.ms=0 %s; producer p %s; send first; wait 1s; %s; wait 5s",
-			c.config, c.settings, c.script))
-		if got := strings.Join(h.requests[1:], " "); got != c.want {
+		script := fmt.Sprintf("network.latency.ms=0 %s; producer p %s; send first; wait 1s; %s; wait 5s",
+			c.config, c.settings, c.script)
+		h := playSends(t, inKafkaMode(script))
+		got := strings.Join(h.requests[1:], " ")
+		if got != c.want {
 			t.Errorf("%s: got %s, want %s", c.name, got, c.want)
 		}
 	}
@@ -220,7 +204,7 @@ func TestSenderOutcomes(t *testing.T) {
 		"an old run with acks=0 is flushed": `; producer p acks=0; send a; producer p; wait 1s
 			expect log=a`,
 	} {
-		t.Run(name, func(t *testing.T) { playSendsLine(t, script) })
+		t.Run(name, func(t *testing.T) { playSends(t, inKafkaMode(script)) })
 	}
 }
 
@@ -230,14 +214,16 @@ func TestSenderCallsBackOnceWhateverHappens_CI(t *testing.T) {
 	faults := []string{"drop-request", "drop-response", "delay=300ms", "delay=2s", "error=6",
 		"error=10", "error=19", "error=45", "error=59", "error=87"}
 	for seed := range uint64(100) {
-		random, script := rand.New(rand.NewPCG(seed, 0)), "replicas=2 partitions=3"
+		random := rand.New(rand.NewPCG(seed, 0))
+		script := "replicas=2 partitions=3"
 		for range 3 {
 			script += fmt.Sprintf(`; producer p request.timeout.ms=500 delivery.timeout.ms=900 %s
 				load 20/s; fault Produce,%s,every=%d; wait 2s`, settings[random.IntN(len(settings))],
 				faults[random.IntN(len(faults))], 1+random.IntN(5))
 		}
 		// The first record afterwards may still meet a gap in the sequence.
-		playSendsLine(t, script+`; fault off; load 0; wait 5s; send k=a; wait 2s; send k=b; wait 2s
-			expect error=NONE acknowledged-lost=`)
+		script += `; fault off; load 0; wait 5s; send k=a; wait 2s; send k=b; wait 2s
+			expect error=NONE acknowledged-lost=`
+		playSends(t, inKafkaMode(script))
 	}
 }
