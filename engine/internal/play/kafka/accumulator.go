@@ -3,130 +3,189 @@ package kafka
 import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 )
 
-// sentRecord is a record that has been handed over, and is not in a batch yet.
-type sentRecord struct {
-	batch.NewRecord
-	id     int
-	sentMs int64
-	topic  *meta.Topic
-	only   *meta.Partition // nil if the producer chooses
-	faults *sim.Faults     // shared by the records of one send; nil for a load's
+// This file has the part of a Sender that puts records into batches.
+
+// sendOptions is what the records of one send have in common.
+type sendOptions struct {
+	topic     *meta.Topic
+	partition *meta.Partition // nil if the producer chooses
+	faults    *sim.Faults     // nil for a load
 }
 
-// Send hands over records for a topic or, if only is given, for that partition. The faults act on
-// the first request that has any of them.
+// pendingRecord is a record that is not in a batch yet. Its Timestamp is the time of its send.
+type pendingRecord struct {
+	batch.NewRecord
+	sendOptions
+	id int
+}
+
+// Send passes records for a topic to the producer, which chooses their partitions if p is nil. The
+// faults act on the first request that has any of the records.
 //
 // Differs from Kafka: a send that blocks does not hold up the application. Later records wait
 // behind it as if each had its own thread, so their max.block.ms run at the same time.
-func (s *Sender) Send(records []batch.NewRecord, t *meta.Topic, only *meta.Partition,
+func (s *Sender) Send(records []batch.NewRecord, t *meta.Topic, p *meta.Partition,
 	faults sim.Faults) {
-	s.handOver(records, sentRecord{topic: t, only: only, faults: &faults}, false)
+	s.enqueue(records, sendOptions{topic: t, partition: p, faults: &faults}, false)
 }
 
-// handOver takes records that have all else in common with r.
-func (s *Sender) handOver(records []batch.NewRecord, r sentRecord, fromLoad bool) {
-	e := event.RecordsQueued{From: s.producer.Name, Topic: r.topic.Name, Partitioned: r.only == nil,
-		Load: fromLoad}
-	for _, record := range records {
-		r.NewRecord, r.id, r.sentMs = record, s.cluster.clients.NextRecordID(), s.cluster.NowMs()
-		r.Timestamp = r.sentMs
-		s.blocked = append(s.blocked, r)
-		e.Records = append(e.Records, event.Record{ID: r.id, Key: r.Key, Value: r.Value})
+func (s *Sender) enqueue(records []batch.NewRecord, options sendOptions, isFromLoad bool) {
+	e := event.RecordsQueued{
+		From:        s.producer.Name,
+		Topic:       options.topic.Name,
+		Partitioned: options.partition == nil,
+		Load:        isFromLoad,
+	}
+	for _, r := range records {
+		id := s.cluster.clients.NextRecordID()
+		r.Timestamp = s.cluster.NowMs()
+		s.pending = append(s.pending, pendingRecord{NewRecord: r, sendOptions: options, id: id})
+		e.Records = append(e.Records, event.Record{ID: id, Key: r.Key, Value: r.Value})
 	}
 	s.cluster.Emit(nil, e)
-	s.admit()
-	s.network.poke()
+	s.accumulatePending()
+	s.network.scheduleTurn()
 }
 
-// admit moves records into batches, or fails them, until one has to wait. It reports whether any
-// has stopped waiting.
-func (s *Sender) admit() (moved bool) {
-	for ; len(s.blocked) > 0; s.blocked, moved = s.blocked[1:], true {
-		r := &s.blocked[0]
-		p, x := s.accumulate(r)
-		if x.Origin == event.NoMemory && !s.exhausted {
-			s.exhausted = true
+// accumulatePending moves records into batches, or fails them, until one has to wait. It reports
+// whether any record has stopped waiting.
+func (s *Sender) accumulatePending() (progressed bool) {
+	for len(s.pending) > 0 {
+		r := &s.pending[0]
+		p, exception := s.accumulate(r)
+		if exception.Origin == event.NoMemory && !s.isOutOfMemory {
+			s.isOutOfMemory = true
 			s.cluster.Emit(p, event.SendBlocked{From: s.producer.Name, Record: r.id})
 		}
-		if x.Origin == event.NoMemory || x.Origin == event.NoMetadata {
-			if x.Ms = s.settings.MaxBlockMs; !s.reached(r.sentMs + x.Ms) {
-				return moved
+		isBlocked := exception.Origin == event.NoMemory || exception.Origin == event.NoMetadata
+		if isBlocked {
+			if !s.wakeup.dueOrSchedule(r.Timestamp + s.settings.MaxBlockMs) {
+				return progressed
 			}
+			exception.Ms = s.settings.MaxBlockMs
 		}
-		if x.Name != "" {
-			s.cluster.Emit(p, event.Completed{From: s.producer.Name, Records: []int{r.id},
-				BaseOffset: -1, Exception: x})
+		if exception.Name != "" {
+			s.cluster.Emit(p, event.Completed{
+				From:       s.producer.Name,
+				Records:    []int{r.id},
+				BaseOffset: noOffset,
+				Exception:  exception,
+			})
 		}
+		s.pending = s.pending[1:]
+		progressed = true
 	}
-	s.exhausted = false
-	return moved
+	s.isOutOfMemory = false
+	return progressed
 }
 
 // accumulate adds a record to a batch, or returns why it cannot. The partition is nil if none could
 // be chosen.
-func (s *Sender) accumulate(r *sentRecord) (*meta.Partition, event.Exception) {
-	known := s.network.partitions(r.topic.Name)
-	if len(known) == 0 || r.only != nil && int(r.only.Index) >= len(known) {
-		s.network.refresh()
-		code := s.network.topicError(r.topic.Name)
-		if code == kerr.TopicAuthorizationFailed || code == kerr.InvalidTopicException {
-			return r.only, newException(code, event.BrokerError)
-		}
-		return r.only, newException(kerr.RequestTimedOut, event.NoMetadata)
+func (s *Sender) accumulate(r *pendingRecord) (*meta.Partition, event.Exception) {
+	known := s.metadata.useTopic(r.topic.Name)
+	isUnknownPartition := r.partition != nil && int(r.partition.Index) >= len(known)
+	if len(known) == 0 || isUnknownPartition {
+		s.metadata.requestUpdate()
+		return r.partition, missingMetadataException(s.metadata.topicError(r.topic.Name))
 	}
-	p, hash, sticky := s.partition(r, known)
-	if x := s.checkSize(r.NewRecord); x.Name != "" {
-		return p, x
+	chosen := s.choosePartition(r, known)
+	p := chosen.partition
+	exception := s.checkSize(r.NewRecord)
+	if exception.Name != "" {
+		return p, exception
 	}
+
 	q := s.queueOf(p)
-	b := q.open()
-	if b != nil && b.sizeWith(r.NewRecord) > b.memory {
-		b.full = true
-		s.cluster.Emit(p, event.BatchFilled{First: b.ids[0]})
-		return s.accumulate(r) // the sticky partition may change now
-	}
+	b := q.openBatch()
 	if b == nil {
-		memory := max(s.settings.BatchSize, worstCaseSize(r.NewRecord))
-		if memory > s.freeMemory {
-			return p, event.Exception{Name: event.BufferExhaustedException, Err: kerr.RequestTimedOut,
-				Origin: event.NoMemory, Size: memory, Limit: s.settings.BufferMemory}
+		b, exception = s.allocateBatch(q, r.NewRecord)
+		if b == nil {
+			return p, exception
 		}
-		s.freeMemory -= memory
-		b = &producerBatch{queue: q, createdMs: s.cluster.NowMs(), memory: memory}
-		q.fresh, s.incomplete = append(q.fresh, b), append(s.incomplete, b)
+	} else if b.sizeWith(r.NewRecord) > b.memory {
+		b.isFull = true
+		s.cluster.Emit(p, event.BatchFilled{First: b.recordIDs[0]})
+		return s.accumulate(r) // start again, because the sticky partition may change now
 	}
-	if grown := b.add(r); sticky != nil {
-		sticky.bytes += grown
+
+	addedBytes := b.add(r)
+	if chosen.sticky != nil {
+		chosen.sticky.bytes += addedBytes
 	}
-	s.cluster.Emit(p, event.RecordBuffered{From: s.producer.Name, Record: r.id, Hash: hash,
-		First: b.ids[0], Size: b.size, Limit: b.memory, Acks: s.settings.Acks})
+	s.cluster.Emit(p, event.RecordBuffered{
+		From:   s.producer.Name,
+		Record: r.id,
+		Hash:   chosen.hash,
+		First:  b.recordIDs[0],
+		Size:   b.size,
+		Limit:  b.memory,
+		Acks:   s.settings.Acks,
+	})
 	return p, event.Exception{}
 }
 
-// checkSize refuses a record for which there can never be room.
-//
-// Differs from Kafka: with batch.size above buffer.memory, send throws instead of calling back.
-func (s *Sender) checkSize(r batch.NewRecord) (x event.Exception) {
-	switch size := worstCaseSize(r); {
-	case size > s.settings.MaxRequestSize:
-		x = newException(kerr.MessageTooLarge, event.OverRequestSize)
-		x.Size, x.Limit = size, s.settings.MaxRequestSize
-	case size > s.settings.BufferMemory:
-		x = newException(kerr.MessageTooLarge, event.OverBufferMemory)
-		x.Size, x.Limit = size, s.settings.BufferMemory
-	case s.settings.BatchSize > s.settings.BufferMemory:
-		x = event.Exception{Name: event.IllegalArgumentException, Err: kerr.UnknownServerError,
-			Origin: event.OverBufferMemory, Size: s.settings.BatchSize, Limit: s.settings.BufferMemory}
+// missingMetadataException returns the topic's error if waiting cannot help. Otherwise it returns
+// the timeout with which the record fails after max.block.ms.
+func missingMetadataException(topicError kerr.Code) event.Exception {
+	if topicError == kerr.TopicAuthorizationFailed || topicError == kerr.InvalidTopicException {
+		return newException(topicError, event.BrokerError)
 	}
-	return x
+	return newException(kerr.RequestTimedOut, event.NoMetadata)
 }
 
+// allocateBatch adds an empty batch with room for a record to a queue. If too little of
+// buffer.memory is free, it returns nil and an exception.
+func (s *Sender) allocateBatch(q *batchQueue, r batch.NewRecord) (*producerBatch, event.Exception) {
+	memory := max(s.settings.BatchSize, worstCaseSize(r))
+	if memory > s.freeMemory {
+		return nil, event.Exception{
+			Name:   event.BufferExhaustedException,
+			Err:    kerr.RequestTimedOut,
+			Origin: event.NoMemory,
+			Size:   memory,
+			Limit:  s.settings.BufferMemory,
+		}
+	}
+	s.freeMemory -= memory
+	b := &producerBatch{queue: q, createdMs: s.cluster.NowMs(), memory: memory}
+	q.unsent = append(q.unsent, b)
+	s.incomplete = append(s.incomplete, b)
+	return b, event.Exception{}
+}
+
+// checkSize returns an exception if there can never be room for a record.
+//
+// Differs from Kafka: with batch.size above buffer.memory, Java's send throws instead of calling
+// back.
+func (s *Sender) checkSize(r batch.NewRecord) (exception event.Exception) {
+	size := worstCaseSize(r)
+	switch {
+	case size > s.settings.MaxRequestSize:
+		exception = newException(kerr.MessageTooLarge, event.OverRequestSize)
+		exception.Size = size
+		exception.Limit = s.settings.MaxRequestSize
+	case size > s.settings.BufferMemory:
+		exception = newException(kerr.MessageTooLarge, event.OverBufferMemory)
+		exception.Size = size
+		exception.Limit = s.settings.BufferMemory
+	case s.settings.BatchSize > s.settings.BufferMemory:
+		exception = event.Exception{
+			Name:   event.IllegalArgumentException,
+			Err:    kerr.UnknownServerError,
+			Origin: event.OverBufferMemory,
+			Size:   s.settings.BatchSize,
+			Limit:  s.settings.BufferMemory,
+		}
+	}
+	return exception
+}
+
+// queueOf returns a partition's queue, which it creates on first use.
 func (s *Sender) queueOf(p *meta.Partition) *batchQueue {
 	for _, q := range s.queues {
 		if q.partition == p {
@@ -136,42 +195,4 @@ func (s *Sender) queueOf(p *meta.Partition) *batchQueue {
 	q := &batchQueue{partition: p}
 	s.queues = append(s.queues, q)
 	return q
-}
-
-// stickyPartition is where a topic's records without a key go, and how much has gone there.
-type stickyPartition struct {
-	index int
-	bytes int64
-}
-
-// partition places a record. It also returns the hash or the sticky partition, if one has decided.
-func (s *Sender) partition(r *sentRecord, known []*meta.Partition) (
-	_ *meta.Partition, hash int, sticky *stickyPartition) {
-	if r.only != nil {
-		return r.only, 0, nil
-	} else if r.Key != nil {
-		index, hash := client.PartitionForKey(r.Key, len(known))
-		return known[index], hash, nil
-	}
-	size := s.settings.BatchSize
-	switch sticky = s.sticky[r.topic]; {
-	case sticky == nil:
-		sticky = &stickyPartition{index: s.nextAvailable(known, 0)}
-		s.sticky[r.topic] = sticky
-	case sticky.bytes >= 2*size, sticky.bytes >= size && s.queueOf(known[sticky.index]).open() == nil:
-		*sticky = stickyPartition{index: s.nextAvailable(known, sticky.index+1)}
-	}
-	return known[sticky.index], 0, sticky
-}
-
-// nextAvailable returns the first partition from an index on that has a leader, if any has.
-//
-// Differs from Kafka: Java chooses at random, and favours short queues.
-func (s *Sender) nextAvailable(known []*meta.Partition, from int) int {
-	for i := range known {
-		if i = (from + i) % len(known); s.network.leader(known[i]).Broker != nil {
-			return i
-		}
-	}
-	return from % len(known)
 }

@@ -19,8 +19,8 @@ type Broker struct {
 	runs       int      // of the process, so far
 	cleanEpoch int64    // the broker epoch that the last run saved, if it stopped cleanly
 
-	isCutOff    bool    // from the controller; it is Isolated then too
-	connections []*Conn // that it has accepted since it last reset them all
+	isCutOff    bool          // from the controller; it is Isolated then too
+	connections []*connection // that it has accepted since it last reset them all
 }
 
 // Serving reports whether the broker accepts connections: see member.Member.Serving.

@@ -3,13 +3,16 @@
 //
 //	brokers        broker.go, process.go, follower.go, tasks.go
 //	controller     controller.go
-//	connections    conn.go and fault.go; the requests are in calls.go and fetchcall.go
-//	any client     network.go, metadata.go
-//	producer       sender.go, and the files that it names; load.go
-//	consumer       loop.go, and the files that it names; coordinator.go
+//	connections    connection.go, call.go, fault.go
+//	requests       metadatacall.go, producercalls.go, consumercalls.go
+//	any client     network.go, peer.go, metadata.go, wakeup.go, errors.go
+//	producer       sender.go, accumulator.go, partitioner.go, producerbatch.go, retry.go,
+//	               idempotence.go; load.go has an application that sends
+//	consumer       loop.go, membership.go, commit.go, positions.go, fetcher.go
+//	coordinator    coordinator.go
 //
 // Unless a comment says otherwise, an error is a failure of the simulation. What a broker answers
-// is a result, and no error.
+// is a result, not an error.
 package kafka
 
 import (
@@ -37,8 +40,7 @@ type Cluster struct {
 
 	clients *client.Pool
 	senders map[string]*Sender // the latest run of each name
-	loads   []*load
-	loaded  int     // the records that loads have sent
+	loads   *Loads
 	loops   []*Loop // that are running, oldest first
 
 	coordinatorTimer *sim.Timer // see runCoordinator; nil before the first consumer
@@ -50,6 +52,7 @@ func New(cfg sim.Config) *Cluster {
 	c := &Cluster{senders: map[string]*Sender{}}
 	c.Cluster = sim.New(cfg, simMode{c})
 	c.clients = client.NewPool(c.Cluster)
+	c.loads = &Loads{cluster: c}
 	c.controller = newControllerNode(c)
 	for _, n := range c.Nodes() {
 		c.brokers = append(c.brokers, &Broker{Node: n, cluster: c})
@@ -75,6 +78,9 @@ func (c *Cluster) Start() error {
 
 // Brokers returns the brokers, by ID.
 func (c *Cluster) Brokers() []*Broker { return c.brokers }
+
+// Loads returns the applications that send at a steady rate.
+func (c *Cluster) Loads() *Loads { return c.loads }
 
 // Wait lets time pass, and all processes run. Nothing happens because a wait begins or ends, so two
 // waits have the same effect as their sum.

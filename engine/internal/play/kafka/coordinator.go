@@ -35,7 +35,7 @@ func (c *Cluster) runCoordinator() error {
 	c.Coordinator().Groups().Poll()
 	for _, l := range c.loops {
 		if l.IsMember && l.Member.MustJoin() && l.Member.JoinReason == event.JoinReconnected {
-			l.interrupt()
+			l.wake()
 		}
 	}
 	return c.scheduleCoordinator()
@@ -86,9 +86,9 @@ func (m clientMode) ExchangeEnded(x client.Exchange, outcome kerr.Code) {
 	if outcome != kerr.None && (x.HasFault || !l.IsMember) {
 		pauseMs += consumerBackoffMs
 	}
-	l.coordinatorMs = max(l.coordinatorMs, l.cluster.NowMs()+pauseMs)
+	l.coordinatorReadyMs = max(l.coordinatorReadyMs, l.cluster.NowMs()+pauseMs)
 	if x.API == "JoinGroup" || x.API == "SyncGroup" { // these may end outside the loop's turn
-		l.interrupt()
+		l.wake()
 	}
 }
 

@@ -1,243 +1,243 @@
 package kafka
 
 import (
-	"slices"
-
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/kerr"
 )
 
-// Java's fetch.max.wait.ms and max.partition.fetch.bytes.
-const fetchMaxWaitMs, partitionFetchBytes = 500, 1 << 20
+// The Java consumer's defaults.
+const (
+	fetchMinBytes          = 1        // fetch.min.bytes
+	fetchMaxBytes          = 50 << 20 // fetch.max.bytes
+	fetchMaxWaitMs         = 500      // fetch.max.wait.ms
+	maxPartitionFetchBytes = 1 << 20  // max.partition.fetch.bytes
+)
 
-// The errors of a fetch that Java retries, and only a fault rule gives.
-const replicaNotAvailable, inconsistentTopicID kerr.Code = 9, 103
-
-// fetcher is the part of a Loop that talks to the brokers.
+// fetcher sends a Loop's requests to the partitions' leaders, and buffers the fetched records until
+// a poll collects them.
 type fetcher struct {
-	net      *network
-	cursors  map[*meta.Partition]*cursor
-	fetching map[*Broker]bool
-	buffer   []*FetchPart // with records or an error, oldest first
+	loop       *Loop
+	isFetching map[*Broker]bool // a Fetch request to the broker is in flight
+	buffer     []*fetchPart     // the responses that have records or an error, oldest first
 }
 
-// cursor is the state of a position. Each seek or reset makes a new one.
-//
-// Source: SubscriptionState, 4.1.0.
-type cursor struct {
-	reset *event.Positioned // to come, once the leader has said where
+func newFetcher(l *Loop) *fetcher { return &fetcher{loop: l, isFetching: map[*Broker]bool{}} }
 
-	epoch     int32  // of the record before the position, or replica.NoEpoch
-	leader    Leader // as of the last poll
-	validates bool   // it has yet to compare that epoch with the leader's log
-
-	query   *QueryPart // for the reset or the validation, until a poll has handled it
-	replied bool
-	retryMs int64
-}
-
-func (c *cursor) valid() bool { return c != nil && c.reset == nil && !c.validates }
-
-// findPositions brings the cursors up to date. It reports whether the poll has to begin again.
-//
-// Source: ClassicKafkaConsumer.updateFetchPositions, 4.1.0.
-func (l *Loop) findPositions() bool {
-	var missing []*meta.Partition
-	for _, p := range l.own() {
-		c := l.cursors[p]
-		if c == nil {
-			missing = append(missing, p)
-			continue
-		}
-		l.net.sawEpoch(p, c.epoch) // a commit may show that the metadata is out of date
-		if leader := l.net.leader(p); leader != c.leader {
-			c.leader, c.query, c.replied, c.retryMs = leader, nil, false, 0
-			c.validates = c.validates || leader.Broker != nil && c.epoch != replica.NoEpoch
-		}
-		if c.replied {
-			l.applyQuery(p, c)
-			return true
-		}
-	}
-	if missing == nil || !l.due(l.coordinatorMs) {
-		return false
-	}
-	l.locate(missing)
-	l.blockedMs = l.coordinatorMs
-	return true
-}
-
-// applyQuery ends a reset or a validation.
-//
-// Source: SubscriptionState.maybeCompleteValidation and OffsetFetcherUtils, 4.1.0.
-func (l *Loop) applyQuery(p *meta.Partition, c *cursor) {
-	q := c.query
-	switch c.query, c.replied = nil, false; {
-	case q.Err == kerr.TopicAuthorizationFailed:
-		l.throwFor(p, q.Err)
-	case q.Err != kerr.None:
-		l.retryLater(c)
-	case c.reset != nil:
-		c.reset.Offset = q.Offset
-		l.position(p, *c.reset, replica.NoEpoch)
-	case q.Offset >= l.Positions[p]:
-		c.validates = false
-	case l.Settings.NeverResets:
-		l.throw(p, event.LogTruncationException, kerr.None)
-	case q.Epoch == replica.NoEpoch:
-		l.SeekToEnd(p, l.Settings.ResetToLatest, event.FromOutOfRange)
-	default:
-		l.position(p, event.Positioned{Offset: q.Offset, Origin: event.FromTruncation}, q.Epoch)
-		l.cursors[p].leader = c.leader
-	}
-}
-
-// retryLater holds a partition's requests back for a while, or until it has a new leader.
-//
-// Differs from Kafka: there a failed fetch is repeated without a pause.
-func (l *Loop) retryLater(c *cursor) {
-	c.retryMs = l.cluster.NowMs() + consumerBackoffMs
-	l.net.refresh()
-}
-
-// collect takes up to max.poll.records from the buffer, and reports whether that had anything.
-//
-// Source: FetchCollector, 4.1.0.
-func (l *Loop) collect() (found bool) {
-	for left := l.Settings.MaxPollRecords; left > 0 && len(l.buffer) > 0 && !l.thrown.Fatal; {
-		f := l.buffer[0]
-		found = true
-		switch c := l.cursors[f.Of]; {
-		case !c.valid() || f.Offset != l.Positions[f.Of]: // it has moved on since it asked
-		case f.Err != kerr.None && len(l.Polled) > 0:
-			return true // an exception must not cost these records
-		case f.Err != kerr.None:
-			l.handleFetchError(f, c)
-		default:
-			polled, count := l.TakeRecords(f.Of, f.Fetch, left)
-			l.cluster.Spend(max(f.Offset-f.Batches[0].BaseOffset(), 0)) // the records that it skips
-			left, f.Offset = left-count, polled.Position
-			for ; len(f.Batches) > 0 && f.Batches[0].BaseOffset() < f.Offset; f.Batches = f.Batches[1:] {
-				if c.epoch = f.Batches[0].LeaderEpoch(); f.Batches[0].LastOffset() >= f.Offset {
-					break
-				}
-			}
-			if len(f.Batches) > 0 {
-				return true
-			}
-		}
-		l.buffer = l.buffer[1:]
-	}
-	return found
-}
-
-func (l *Loop) handleFetchError(f *FetchPart, c *cursor) {
-	switch f.Err {
-	case kerr.OffsetOutOfRange:
-		if l.Settings.NeverResets {
-			l.throw(f.Of, event.OffsetOutOfRangeException, f.Err)
-			return
-		}
-		l.SeekToEnd(f.Of, l.Settings.ResetToLatest, event.FromOutOfRange)
-		reset := l.cursors[f.Of]
-		reset.leader, reset.retryMs = c.leader, l.cluster.NowMs()+1 // also without latency, time passes
-	case kerr.NotLeaderOrFollower, kerr.FencedLeaderEpoch, kerr.UnknownLeaderEpoch,
-		kerr.KafkaStorageError, kerr.OffsetNotAvailable, kerr.UnknownTopicOrPartition,
-		kerr.UnknownTopicID, kerr.UnknownServerError, replicaNotAvailable, inconsistentTopicID:
-		if f.LeaderEpoch == c.leader.Epoch {
-			l.retryLater(c)
-		}
-	default:
-		l.throwFor(f.Of, f.Err)
-	}
-}
-
-// sendRequests asks each leader for what its partitions need. It gets one fetch at a time, and none
-// while the buffer has records of one of its partitions.
+// sendRequests asks each leader for what its partitions need. A leader gets one fetch at a time,
+// and none while the buffer has a response for one of its partitions.
 //
 // Source: AbstractFetch.prepareFetchRequests and OffsetFetcher, 4.1.0.
-func (l *Loop) sendRequests() {
-	for _, n := range l.cluster.brokers {
-		mayFetch := !l.fetching[n] && !slices.ContainsFunc(l.buffer, func(f *FetchPart) bool {
-			return l.cursors[f.Of].valid() && l.cursors[f.Of].leader.Broker == n
-		})
+func (f *fetcher) sendRequests() {
+	l := f.loop
+	for _, to := range l.cluster.brokers {
+		mayFetch := !f.isFetching[to] && !f.hasBufferedFor(to)
 		var validations, resets, fetches []*meta.Partition
-		for _, p := range l.own() {
-			switch c := l.cursors[p]; {
-			case c == nil || c.leader.Broker != n || c.query != nil || !l.due(c.retryMs):
-			case c.reset != nil:
+		for _, p := range l.assignment() {
+			c := l.cursors[p]
+			isCandidate := c != nil && c.leader.broker == to && c.query == nil
+			if !isCandidate || !l.wakeup.dueOrSchedule(c.retryAtMs) {
+				continue
+			}
+			switch {
+			case c.pendingReset != nil:
 				resets = append(resets, p)
-			case c.validates:
+			case c.needsValidation:
 				validations = append(validations, p)
 			case mayFetch:
 				fetches = append(fetches, p)
 			}
 		}
-		l.sendQuery(n, validations)
-		l.sendQuery(n, resets)
-		l.sendFetch(n, fetches)
+		f.sendQuery(to, validations)
+		f.sendQuery(to, resets)
+		f.sendFetch(to, fetches)
 	}
 }
 
-func (l *Loop) sendQuery(n *Broker, partitions []*meta.Partition) {
-	if partitions == nil || !l.net.ready(n) {
+func (f *fetcher) hasBufferedFor(leader *Broker) bool {
+	for _, part := range f.buffer {
+		c := f.loop.cursors[part.partition]
+		if c.isValid() && c.leader.broker == leader {
+			return true
+		}
+	}
+	return false
+}
+
+// sendQuery sends one request for resets or for validations, if the broker is ready.
+func (f *fetcher) sendQuery(to *Broker, partitions []*meta.Partition) {
+	l := f.loop
+	if partitions == nil || !l.network.readyOrConnect(to) {
 		return
 	}
-	var parts []*QueryPart
+	var parts []*queryPart
 	for _, p := range partitions {
 		c := l.cursors[p]
-		c.query = &QueryPart{Of: p, OffsetQuery: event.OffsetQuery{Partition: p.Name(),
-			LeaderEpoch: c.leader.Epoch, Epoch: c.epoch, Validates: c.validates,
-			Latest: c.reset != nil && c.reset.Latest}}
+		query := event.OffsetQuery{
+			Partition:   p.Name(),
+			LeaderEpoch: c.leader.epoch,
+			Epoch:       c.epoch,
+			Validates:   c.needsValidation,
+			Latest:      c.pendingReset != nil && c.pendingReset.Latest,
+		}
+		c.query = &queryPart{OffsetQuery: query, partition: p}
 		parts = append(parts, c.query)
 	}
-	l.net.send(n, NewOffsetQuery(parts), func(broken event.Break) {
+	l.network.send(to, newQueryCall(parts), func(outcome event.Break) {
 		for _, q := range parts {
-			if broken == event.Unbroken {
-				q.Report(l.Actor(), n)
-			}
-			if c := l.cursors[q.Of]; c != nil && c.query == q {
-				if c.replied = broken == event.Unbroken; !c.replied {
-					c.query = nil
-					l.retryLater(c)
-				}
-			}
+			f.endQuery(to, q, outcome)
 		}
 	})
 }
 
-func (l *Loop) sendFetch(n *Broker, partitions []*meta.Partition) {
-	if partitions == nil || !l.net.ready(n) {
+// endQuery leaves a response for the next poll to apply. Without a response, it retries later.
+func (f *fetcher) endQuery(from *Broker, q *queryPart, outcome event.Break) {
+	isAnswered := outcome == event.Unbroken
+	if isAnswered {
+		q.report(f.loop.Actor(), from)
+	}
+	c := f.loop.cursors[q.partition]
+	if c == nil || c.query != q { // a rebalance, a seek or a new leader has made it obsolete
 		return
 	}
-	var parts []*FetchPart
-	for _, p := range partitions {
-		parts = append(parts, &FetchPart{Of: p, Fetch: event.Fetch{Consumer: l.Name,
-			Broker: n.Name, Partition: p.Name(), Offset: l.Positions[p], IsPoll: true,
-			LeaderEpoch: l.cursors[p].leader.Epoch, ReadCommitted: l.ReadCommitted,
-			MinBytes: 1, MaxBytes: partitionFetchBytes, MaxWaitMs: fetchMaxWaitMs}})
+	if isAnswered {
+		c.isQueryAnswered = true
+	} else {
+		c.forgetQuery()
+		f.retryLater(c)
 	}
-	l.fetching[n] = true
-	l.net.send(n, NewFetch(parts), func(broken event.Break) {
-		if l.fetching[n] = false; broken == event.Unbroken {
-			l.receiveFetch(n, parts)
+}
+
+// sendFetch sends one Fetch request, if the broker is ready.
+func (f *fetcher) sendFetch(to *Broker, partitions []*meta.Partition) {
+	l := f.loop
+	if partitions == nil || !l.network.readyOrConnect(to) {
+		return
+	}
+	var parts []*fetchPart
+	for _, p := range partitions {
+		parts = append(parts, &fetchPart{
+			partition: p,
+			Fetch: event.Fetch{
+				Consumer:      l.Name,
+				Broker:        to.Name,
+				Partition:     p.Name(),
+				Offset:        l.Positions[p],
+				IsPoll:        true,
+				LeaderEpoch:   l.cursors[p].leader.epoch,
+				ReadCommitted: l.ReadCommitted,
+				MinBytes:      fetchMinBytes,
+				MaxBytes:      maxPartitionFetchBytes,
+				MaxWaitMs:     fetchMaxWaitMs,
+			},
+		})
+	}
+	f.isFetching[to] = true
+	l.network.send(to, newFetchCall(parts), func(outcome event.Break) {
+		f.isFetching[to] = false
+		if outcome == event.Unbroken {
+			f.receiveFetch(to, parts)
 		}
 	})
 }
 
-func (l *Loop) receiveFetch(n *Broker, parts []*FetchPart) {
-	hasNews := func(f *FetchPart) bool { return f.Err != kerr.None || f.Batches != nil }
-	// A broker does not wait for an offset above its high watermark. Java would spin.
-	spins := !parts[0].TimedOut && !slices.ContainsFunc(parts, hasNews)
-	for _, f := range parts {
-		if hasNews(f) {
-			f.Report(l.Actor(), n)
-			l.net.hint(f.Of, f.Hint, n)
-			l.buffer = append(l.buffer, f)
-		} else if c := l.cursors[f.Of]; spins && c != nil {
-			c.retryMs = l.cluster.NowMs() + consumerBackoffMs
+// receiveFetch reports and buffers the parts of a response that have records or an error.
+func (f *fetcher) receiveFetch(from *Broker, parts []*fetchPart) {
+	l := f.loop
+	hasNews := false
+	for _, part := range parts {
+		if part.isNews() {
+			hasNews = true
+			part.report(l.Actor(), from)
+			l.metadata.applyHint(part.partition, part.hint, from)
+			f.buffer = append(f.buffer, part)
 		}
+	}
+	if hasNews || parts[0].TimedOut {
+		return
+	}
+	// The broker has answered early with nothing, as it does for an offset above its high watermark.
+	// Java would fetch again in a busy loop, but this consumer backs off.
+	for _, part := range parts {
+		if c, ok := l.cursors[part.partition]; ok {
+			c.retryAtMs = l.cluster.NowMs() + consumerBackoffMs
+		}
+	}
+}
+
+// retryLater holds a partition's requests back for retry.backoff.ms, or until it has a new leader.
+//
+// Differs from Kafka: there a failed fetch is repeated without a pause.
+func (f *fetcher) retryLater(c *cursor) {
+	c.retryAtMs = f.loop.cluster.NowMs() + consumerBackoffMs
+	f.loop.metadata.requestUpdate()
+}
+
+// collect moves up to max.poll.records from the buffer to Polled, and handles the errors on the
+// way. It reports whether the buffer had anything.
+//
+// Source: FetchCollector, 4.1.0.
+func (f *fetcher) collect() (progressed bool) {
+	l := f.loop
+	room := l.Settings.MaxPollRecords
+	for room > 0 && len(f.buffer) > 0 && !l.thrown.Fatal {
+		progressed = true
+		part := f.buffer[0]
+		c := l.cursors[part.partition]
+		isObsolete := !c.isValid() || part.Offset != l.Positions[part.partition]
+		switch {
+		case isObsolete: // it is dropped
+		case part.Err != kerr.None && len(l.Polled) > 0:
+			return true // the error waits for the next poll, or an exception would lose these records
+		case part.Err != kerr.None:
+			f.handleError(part, c)
+		default:
+			room -= f.takeRecords(part, c, room)
+			if len(part.Batches) > 0 {
+				return true // the rest stays in the buffer
+			}
+		}
+		f.buffer = f.buffer[1:]
+	}
+	return progressed
+}
+
+// takeRecords moves up to limit records of a response to Polled, and returns their number. It drops
+// the batches that have been read to their end.
+func (f *fetcher) takeRecords(part *fetchPart, c *cursor, limit int64) int64 {
+	polled, count := f.loop.TakeRecords(part.partition, part.Fetch, limit)
+	skippedRecords := max(part.Offset-part.Batches[0].BaseOffset(), 0)
+	f.loop.cluster.Spend(skippedRecords)
+
+	part.Offset = polled.Position
+	for len(part.Batches) > 0 && part.Batches[0].BaseOffset() < part.Offset {
+		started := part.Batches[0]
+		c.epoch = started.LeaderEpoch()
+		if started.LastOffset() >= part.Offset {
+			break
+		}
+		part.Batches = part.Batches[1:]
+	}
+	return count
+}
+
+func (f *fetcher) handleError(part *fetchPart, c *cursor) {
+	l := f.loop
+	p := part.partition
+	switch {
+	case part.Err == kerr.OffsetOutOfRange && l.Settings.NeverResets:
+		l.throw(p, event.OffsetOutOfRangeException, part.Err)
+	case part.Err == kerr.OffsetOutOfRange:
+		l.SeekToEnd(p, l.Settings.ResetToLatest, event.FromOutOfRange)
+		// The reset waits for 1 ms, so that time passes if the error repeats without network latency.
+		resetting := l.cursors[p]
+		resetting.leader = c.leader
+		resetting.retryAtMs = l.cluster.NowMs() + 1
+	case isRetriableFetchError(part.Err):
+		if part.LeaderEpoch == c.leader.epoch { // a new leader is tried at once
+			f.retryLater(c)
+		}
+	default:
+		l.throwFor(p, part.Err)
 	}
 }

@@ -10,67 +10,84 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// sequenceState is what an idempotent Sender knows of one partition's sequences.
+// This file has the part of a Sender that keeps its producer id, its epoch and its sequences.
+
+// sequenceState is what an idempotent Sender knows about one partition's sequences.
 type sequenceState struct {
-	start       batch.Producer   // the id and the epoch that they belong to
-	outstanding []*producerBatch // those with a sequence and without a callback, in order
+	start       batch.Producer   // the Sender's epochStart when these sequences began
+	outstanding []*producerBatch // the batches that have a sequence and are not done, in order
 
-	// The sequences that follow the last acknowledged batch, and the last that has expired after a
-	// retry, which the broker may or may not have. Both are 0 without such a batch.
-	acknowledged, unresolved int32
+	// ackedEnd is the sequence that follows the last acknowledged batch, or 0 if there is none.
+	ackedEnd int32
 
-	bumpFor kerr.Code // if not None, why they must start again in a new epoch
-}
+	// unresolvedEnd is the sequence that follows the last batch that has expired after a retry, or 0
+	// if there is none. The broker may or may not have that batch.
+	unresolvedEnd int32
 
-// fatalCodes end an idempotent producer.
-var fatalCodes = []kerr.Code{clusterAuthorizationFailed, kerr.TransactionalIDAuthorizationFailed,
-	kerr.ProducerFenced, kerr.UnsupportedVersion, kerr.InvalidProducerIDMapping}
-
-func isSequenceError(code kerr.Code) bool {
-	return code == kerr.OutOfOrderSequenceNumber || code == kerr.UnknownProducerID
+	// bumpReason is why the sequences must start again in a new epoch, or kerr.None.
+	bumpReason kerr.Code
 }
 
 func (q *sequenceState) acknowledge(b *producerBatch) {
 	if b.number.Epoch == q.start.Epoch {
-		q.acknowledged = max(q.acknowledged, b.nextSequence())
+		q.ackedEnd = max(q.ackedEnd, b.nextSequence())
 	}
 }
 
-// hasGapBefore reports whether a batch that is out of order will stay so, since the producer has no
-// earlier one to retry.
+// hasGapBefore reports whether a batch that is out of order will stay so, because the producer has
+// no earlier one to retry.
 func (q *sequenceState) hasGapBefore(b *producerBatch) bool {
-	if q.unresolved != 0 {
-		return b.number.BaseSequence == q.unresolved
+	if q.unresolvedEnd != 0 {
+		return b.number.BaseSequence == q.unresolvedEnd
 	}
-	return !b.renumbered && b.number.BaseSequence == q.acknowledged
+	return !b.isRenumbered && b.number.BaseSequence == q.ackedEnd
 }
 
-// initProducerID asks any broker for an id, unless it is asking or backing off.
-func (s *Sender) initProducerID() {
-	if !s.reached(s.initAtMs) {
+// resolve decides about the expired batches, once no batch is outstanding. The sequences can only
+// continue if the broker has acknowledged all that come before the producer's next one.
+func (q *sequenceState) resolve(nextSequence int32) {
+	q.unresolvedEnd = 0
+	if q.ackedEnd != nextSequence {
+		q.bumpReason = kerr.RequestTimedOut
+	}
+}
+
+// requestProducerID asks any broker for an id, unless the producer is asking or backing off.
+func (s *Sender) requestProducerID() {
+	if !s.wakeup.dueOrSchedule(s.nextIDRequestMs) {
 		return
 	}
-	to := s.network.anyReady()
+	to := s.network.findReadyBroker()
 	if to == nil {
 		return
 	}
-	r := NewInitProducerID()
-	s.initAtMs = math.MaxInt64
-	s.network.send(to, &r.Call, func(broken event.Break) {
-		s.initAtMs = s.cluster.NowMs() + s.backoffMs(1)
-		switch {
-		case broken != event.Unbroken || fault.Retriable(r.Err):
-		case r.Err == kerr.None:
-			s.producer.ID, s.producer.Epoch, s.fatal = r.ID, 0, event.Exception{}
-			s.producer.ReportState()
-		default:
-			s.fatal = newException(r.Err, event.BrokerError)
-			s.fatal.Broker = to.Name
-			if r.Err != clusterAuthorizationFailed && r.Err != kerr.TransactionalIDAuthorizationFailed {
-				s.fatal.Name, s.initAtMs = event.KafkaException, math.MaxInt64 // it never asks again
-			}
+	req := newInitProducerIDCall()
+	s.nextIDRequestMs = never
+	s.network.send(to, &req.call, func(outcome event.Break) {
+		s.nextIDRequestMs = s.cluster.NowMs() + s.backoffMs(1)
+		if outcome == event.Unbroken && !fault.Retriable(req.err) {
+			s.receiveProducerID(req, to)
 		}
 	})
+}
+
+// receiveProducerID handles a response that has an id, or an error that is not retriable.
+func (s *Sender) receiveProducerID(req *initProducerIDCall, from *Broker) {
+	if req.err == kerr.None {
+		s.producer.ID = req.id
+		s.producer.Epoch = 0
+		s.fatal = event.Exception{}
+		s.producer.ReportState()
+		return
+	}
+	s.fatal = newException(req.err, event.BrokerError)
+	s.fatal.Broker = from.Name
+	asksAgain := req.err == clusterAuthorizationFailed ||
+		req.err == kerr.TransactionalIDAuthorizationFailed
+	if !asksAgain {
+		s.fatal.Name = event.KafkaException
+		s.nextIDRequestMs = never
+	}
 }
 
 // epochStart returns the number of a partition's first batch in the current epoch.
@@ -78,31 +95,22 @@ func (s *Sender) epochStart() batch.Producer {
 	return batch.Producer{ID: s.producer.ID, Epoch: s.producer.Epoch}
 }
 
-// isInTurn reports whether a batch may be sent as far as sequences go. Retries go singly and in
-// order. A new batch waits while the sequence is in doubt, and for an old epoch's batches.
-func (s *Sender) isInTurn(b *producerBatch) bool {
+// isNextInSequence reports whether the sequences allow a batch to be sent. Retries go one at a time
+// and in order. A new batch waits while a sequence is unresolved, and for an old epoch's batches.
+func (s *Sender) isNextInSequence(b *producerBatch) bool {
 	q := b.queue
 	if b.isSealed() {
 		return b == q.outstanding[0]
 	}
-	return q.unresolved == 0 && (q.start == s.epochStart() || len(q.outstanding) == 0)
+	waitsForOldEpoch := q.start != s.epochStart() && len(q.outstanding) > 0
+	return q.unresolvedEnd == 0 && !waitsForOldEpoch
 }
 
-// seal encodes a batch for its first attempt, which gives it a sequence, or after an epoch bump.
+// seal encodes a batch for its first attempt. An idempotent producer assigns its sequence here.
 //
 // Errors: those of batch.Append.
-func (s *Sender) seal(b *producerBatch, to string) (err error) {
+func (s *Sender) seal(b *producerBatch, to *Broker) error {
 	q := b.queue
-	if b.renumbered {
-		b.renumbered = false
-		b.sealed.Records, err = batch.Append(nil, b.number, b.records)
-		s.cluster.Emit(q.partition,
-			event.BatchRenumbered{From: s.producer.Name, Batch: b.sealed.ID, Producer: b.number})
-	}
-	if b.isSealed() {
-		s.cluster.Emit(q.partition, event.BatchResent{From: s.producer.Name, To: to, Batch: b.sealed.ID})
-		return err
-	}
 	if s.settings.Idempotent {
 		if q.start != s.epochStart() {
 			s.renumber(q)
@@ -113,36 +121,52 @@ func (s *Sender) seal(b *producerBatch, to string) (err error) {
 	if err != nil {
 		return err
 	}
-	e := event.BatchCreated{From: s.producer.Name, To: to, Records: b.ids}
+	e := event.BatchCreated{From: s.producer.Name, To: to.Name, Records: b.recordIDs}
 	for _, r := range b.records {
 		e.TimesMs = append(e.TimesMs, r.Timestamp)
 	}
-	b.full, b.number = true, client.ProducerOf(encoded)
+	b.isFull = true
+	b.number = client.ProducerOf(encoded)
 	b.sealed = s.producer.Register(q.partition, encoded, e)
 	return nil
 }
 
-// resolveSequences raises the epoch, once, if any partition's sequence cannot continue. If the
-// epochs are used up, it gives up the producer id instead.
-func (s *Sender) resolveSequences() {
-	c, before := s.producer, s.producer.Epoch
+// prepareResend reports another attempt for a batch, and encodes it again if it was renumbered.
+//
+// Errors: those of batch.Append.
+func (s *Sender) prepareResend(b *producerBatch, to *Broker) (err error) {
+	p := b.queue.partition
+	name := s.producer.Name
+	if b.isRenumbered {
+		b.isRenumbered = false
+		b.sealed.Records, err = batch.Append(nil, b.number, b.records)
+		s.cluster.Emit(p, event.BatchRenumbered{From: name, Batch: b.sealed.ID, Producer: b.number})
+	}
+	s.cluster.Emit(p, event.BatchResent{From: name, To: to.Name, Batch: b.sealed.ID})
+	return err
+}
+
+// bumpEpochIfNeeded raises the epoch by one if the sequences of any partitions cannot continue. If
+// the epochs are used up, it gives up the producer id instead.
+func (s *Sender) bumpEpochIfNeeded() {
+	producer := s.producer
+	oldEpoch := producer.Epoch
 	for _, q := range s.queues {
-		if q.unresolved != 0 && len(q.outstanding) == 0 {
-			if q.unresolved = 0; q.acknowledged != c.Sequences[q.partition] {
-				q.bumpFor = kerr.RequestTimedOut
-			}
+		if q.unresolvedEnd != 0 && len(q.outstanding) == 0 {
+			q.resolve(producer.Sequences[q.partition])
 		}
-		if q.bumpFor == kerr.None {
+		if q.bumpReason == kerr.None {
 			continue
 		}
-		if before == math.MaxInt16 {
-			c.ID = batch.NoProducerID
+		if oldEpoch == math.MaxInt16 {
+			producer.ID = batch.NoProducerID
 			return
 		}
-		c.Epoch = before + 1
-		s.cluster.Emit(q.partition, event.EpochBumped{From: c.Name, Epoch: c.Epoch, Err: q.bumpFor})
+		producer.Epoch = oldEpoch + 1
+		e := event.EpochBumped{From: producer.Name, Epoch: producer.Epoch, Err: q.bumpReason}
+		s.cluster.Emit(q.partition, e)
 		s.renumber(q)
-		c.ReportState()
+		producer.ReportState()
 	}
 }
 
@@ -151,7 +175,8 @@ func (s *Sender) renumber(q *batchQueue) {
 	next := s.epochStart()
 	q.sequenceState = sequenceState{start: next, outstanding: q.outstanding}
 	for _, b := range q.outstanding {
-		b.number, b.renumbered = next, true
+		b.number = next
+		b.isRenumbered = true
 		next.BaseSequence = b.nextSequence()
 	}
 	s.producer.Sequences[q.partition] = next.BaseSequence

@@ -11,96 +11,119 @@ import (
 	"kaenlog/engine/internal/server/meta"
 )
 
-// load is an application that sends to one topic at a steady rate. The values are n1, n2 and so on,
-// counted over all loads.
-type load struct {
+// Loads holds a cluster's loads. A load is an application that sends to one topic at a steady rate.
+// The records' values are n1, n2 and so on, counted over all loads.
+type Loads struct {
 	cluster *Cluster
-	from    string // whichever run of the producer is the latest
-	topic   *meta.Topic
-	rate    int64
-	timer   *sim.Timer
+	running []*load
+	sent    int // the records of all loads so far
+}
 
-	keyCount int // 0 is one for each partition, also after the topic has grown
+type load struct {
+	owner    *Loads
+	producer string // the load uses the latest run of this name
+	topic    *meta.Topic
+	rate     int64 // see event.RateScale
+	timer    *sim.Timer
+
+	keyCount int // 0 means one for each partition, also after the topic has grown
 	keys     [][]byte
 
-	startMs, sent int64
+	startMs int64
+	sent    int64
 }
 
-// Load sends records from now on, in place of the producer's earlier load on that topic. They take
-// turns among a number of keys; with 0, there is one key for each partition.
-func (s *Sender) Load(t *meta.Topic, rate int64, keys int) {
-	p, name := s.cluster, s.producer.Name
-	if rate == 0 {
-		p.StopLoads(name, t)
-		return
+// Start starts a load, in place of the producer's earlier load on that topic. The rate must be
+// positive. The records cycle through keyCount keys or, with 0, through one key for each partition.
+func (ls *Loads) Start(from *Sender, t *meta.Topic, rate int64, keyCount int) {
+	name := from.producer.Name
+	ls.remove(name, t)
+	l := &load{
+		owner:    ls,
+		producer: name,
+		topic:    t,
+		rate:     rate,
+		keyCount: keyCount,
+		startMs:  ls.cluster.NowMs(),
 	}
-	p.removeLoads(name, t)
-	l := &load{cluster: p, from: name, topic: t, rate: rate, keyCount: keys,
-		startMs: s.cluster.NowMs()}
-	l.timer = s.cluster.NewTimer(sim.GroupsTurn, l.send)
+	l.timer = ls.cluster.NewTimer(sim.GroupsTurn, l.sendDue)
 	l.timer.Set(l.nextMs())
-	p.loads = append(p.loads, l)
-	s.cluster.Emit(nil, event.LoadChanged{From: name, Topic: t.Name, Rate: rate})
+	ls.running = append(ls.running, l)
+	ls.cluster.Emit(nil, event.LoadChanged{From: name, Topic: t.Name, Rate: rate})
 }
 
-// StopLoads ends the loads of a producer on a topic. "" is any producer, and nil any topic.
-func (p *Cluster) StopLoads(from string, t *meta.Topic) {
-	for _, l := range p.removeLoads(from, t) {
-		p.Emit(nil, event.LoadChanged{From: l.from, Topic: l.topic.Name})
+// Stop ends the loads of a producer on a topic. "" matches any producer, and nil any topic.
+func (ls *Loads) Stop(producer string, t *meta.Topic) {
+	stopped := ls.remove(producer, t)
+	for _, l := range stopped {
+		ls.cluster.Emit(nil, event.LoadChanged{From: l.producer, Topic: l.topic.Name})
 	}
 }
 
-func (p *Cluster) removeLoads(from string, t *meta.Topic) (removed []*load) {
-	for _, l := range p.loads {
-		if (from == "" || l.from == from) && (t == nil || l.topic == t) {
+// remove is Stop without the events.
+func (ls *Loads) remove(producer string, t *meta.Topic) (removed []*load) {
+	for _, l := range ls.running {
+		matchesProducer := producer == "" || l.producer == producer
+		matchesTopic := t == nil || l.topic == t
+		if matchesProducer && matchesTopic {
 			l.timer.Stop()
 			removed = append(removed, l)
 		}
 	}
-	p.loads = client.Without(p.loads, removed)
+	ls.running = client.Without(ls.running, removed)
 	return removed
 }
 
-// Loads returns how many there are.
-func (p *Cluster) Loads() int { return len(p.loads) }
+// Count returns the number of running loads.
+func (ls *Loads) Count() int { return len(ls.running) }
 
-// LoadRate returns the rate of all loads together: see event.RateScale.
-func (p *Cluster) LoadRate() (rate int64) {
-	for _, l := range p.loads {
+// Rate returns the rate of all loads together: see event.RateScale.
+func (ls *Loads) Rate() (rate int64) {
+	for _, l := range ls.running {
 		rate += l.rate
 	}
 	return rate
 }
 
-// nextMs returns when the next record is due. The first comes after 1 ms, so that a wait of whole
-// seconds, which includes both its ends, has exactly the rate's records.
-func (l *load) nextMs() int64 { return l.startMs + 1 + l.sent*1000*event.RateScale/l.rate }
+// nextMs returns when the next record is due. The first is due after 1 ms. A wait includes both its
+// ends, so one of whole seconds would otherwise have a record too many.
+func (l *load) nextMs() int64 {
+	firstMs := l.startMs + 1
+	return firstMs + l.sent*1000*event.RateScale/l.rate
+}
 
-func (l *load) send() error {
-	p, partitions := l.cluster, len(l.topic.Partitions())
-	if count := cmp.Or(l.keyCount, partitions); count != len(l.keys) {
-		l.keys = spreadKeys(count, partitions)
+// sendDue passes the records that are due to the producer.
+func (l *load) sendDue() error {
+	c := l.owner.cluster
+	partitions := len(l.topic.Partitions())
+	keyCount := cmp.Or(l.keyCount, partitions)
+	if keyCount != len(l.keys) {
+		l.keys = spreadKeys(keyCount, partitions)
 	}
 	var records []batch.NewRecord
-	for ; l.nextMs() <= p.NowMs(); l.sent++ {
-		p.loaded++
-		records = append(records, batch.NewRecord{Key: l.keys[l.sent%int64(len(l.keys))],
-			Value: numbered('n', p.loaded)})
+	for l.nextMs() <= c.NowMs() {
+		key := l.keys[l.sent%int64(keyCount)]
+		l.sent++
+		l.owner.sent++
+		records = append(records, batch.NewRecord{Key: key, Value: numbered('n', l.owner.sent)})
 	}
-	p.senders[l.from].handOver(records, sentRecord{topic: l.topic}, true)
+	c.senders[l.producer].enqueue(records, sendOptions{topic: l.topic}, true)
 	l.timer.Set(l.nextMs())
 	return nil
 }
 
-// spreadKeys picks keys from k1, k2 and so on, such that they hash to the partitions in turn.
-func spreadKeys(count, partitions int) [][]byte {
-	keys, taken := make([][]byte, count), make([]int, partitions)
-	for n, found := 1, 0; found < count; n++ {
+// spreadKeys picks keys from k1, k2 and so on, such that keys[i] hashes to partition i%partitions.
+func spreadKeys(count, partitions int) (keys [][]byte) {
+	keys = make([][]byte, count)
+	foundFor := make([]int, partitions)
+	found := 0
+	for n := 1; found < count; n++ {
 		key := numbered('k', n)
 		p, _ := client.PartitionForKey(key, partitions)
-		if i := taken[p]*partitions + p; i < count {
-			keys[i] = key
-			taken[p]++
+		slot := foundFor[p]*partitions + p
+		if slot < count {
+			keys[slot] = key
+			foundFor[p]++
 			found++
 		}
 	}

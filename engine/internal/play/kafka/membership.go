@@ -10,22 +10,59 @@ import (
 
 // SetFrozen pauses the process of a member, or lets it continue.
 func (l *Loop) SetFrozen(frozen bool) {
-	l.interrupt()
+	l.wake()
 	l.Member.SetFrozen(frozen)
 }
 
-// heartbeat sends a heartbeat, and reports whether the response was news.
-func (l *Loop) heartbeat() bool {
+// runHeartbeatThread sends the heartbeats that are due. It leaves the group if the application has
+// not polled for max.poll.interval.ms.
+//
+// Source: AbstractCoordinator.HeartbeatThread, 4.1.0.
+func (l *Loop) runHeartbeatThread() {
+	for l.IsMember && l.Member.InGeneration() {
+		heartbeatMs := max(l.nextHeartbeatMs, l.coordinatorReadyMs)
+		switch {
+		case !l.isInPoll && l.wakeup.dueOrSchedule(l.Member.PollDeadlineMs()):
+			l.Member.LeaveAtPollDeadline()
+		case l.wakeup.dueOrSchedule(heartbeatMs):
+			l.sendHeartbeat()
+		default:
+			return
+		}
+	}
+}
+
+func (l *Loop) sendHeartbeat() {
 	l.nextHeartbeatMs = l.cluster.NowMs() + l.Settings.HeartbeatIntervalMs
 	outcome, isNews := l.Member.Heartbeat()
 	if !isNews {
-		return false
+		return
 	}
 	handled := l.Member.HandleError(outcome)
 	if !handled {
 		l.nextHeartbeatMs = l.cluster.NowMs() + consumerBackoffMs
 	}
-	return true
+	// The extra millisecond lets other requests go first, so that heartbeats cannot starve them.
+	l.nextHeartbeatMs = max(l.nextHeartbeatMs, l.coordinatorReadyMs+1)
+	l.network.scheduleTurn()
+}
+
+// stepRebalance takes the member's next step towards an assignment, if it has one to take.
+func (l *Loop) stepRebalance() (progressed bool) {
+	m := l.Member
+	m.NoticeNewPartitions(l.partitionCount)
+	if m.State == event.Fenced {
+		l.throwFor(nil, kerr.FencedInstanceID)
+		return true
+	}
+	if !l.wakeup.dueOrSchedule(l.coordinatorReadyMs) {
+		return false
+	}
+	if m.MustJoin() {
+		l.join()
+		return true
+	}
+	return l.handleGroupResponse()
 }
 
 // join sends JoinGroup, after an auto-commit for the partitions that the member may lose. If that
@@ -33,13 +70,17 @@ func (l *Loop) heartbeat() bool {
 func (l *Loop) join() {
 	m := l.Member
 	reason := m.JoinReason
-	isFirstAttempt := l.giveUpMs == 0
+	isFirstAttempt := l.commitDeadlineMs == 0
 	if isFirstAttempt {
 		m.AnnounceJoin()
 	}
 	if !m.IsPrepared() {
 		outcome := l.autoCommit()
-		if m.Ended() || l.retriesCommit(outcome, l.Settings.MaxPollIntervalMs) {
+		if m.Ended() {
+			return
+		}
+		mustRetry := l.awaitCommit(outcome, l.Settings.MaxPollIntervalMs)
+		if mustRetry {
 			return
 		}
 		m.PrepareJoin()
@@ -47,8 +88,8 @@ func (l *Loop) join() {
 	m.SendJoin(reason)
 }
 
-// handleGroupResponse takes the member's next step in a rebalance, if the coordinator has answered
-// the last. It reports whether there was a response.
+// handleGroupResponse acts on the response to a JoinGroup or a SyncGroup. It reports whether there
+// was one.
 func (l *Loop) handleGroupResponse() bool {
 	m := l.Member
 	response := m.Receive()
@@ -74,7 +115,7 @@ func (l *Loop) handleGroupResponse() bool {
 // Differs from Kafka: the member does not wait for metadata that it lacks.
 func (l *Loop) partitionCount(topic string) int {
 	if topic == l.Topic {
-		known := l.net.partitions(topic)
+		known := l.metadata.useTopic(topic)
 		if known != nil {
 			return len(known)
 		}

@@ -6,166 +6,222 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/kerr"
 )
 
 const metadataMaxAgeMs = 300_000 // metadata.max.age.ms
 
-// metadata is what a client has heard of the cluster, and when it will ask again.
+// metadataCache is what a client has learned about the cluster. It updates itself with Metadata
+// requests.
 //
 // Source: Metadata and NetworkClient.DefaultMetadataUpdater, 4.1.0.
 //
 // Differs from Kafka: a producer does not forget a topic that it has not used for five minutes.
-type metadata struct {
-	brokers []*Broker // nil before the first response
-	names   []string  // of the topics in use, oldest first
-	topics  map[string]TopicMetadata
-	leaders map[*meta.Partition]Leader
+type metadataCache struct {
+	network *network
+	cluster *Cluster
+	timer   *sim.Timer // starts the client's turn when the next update is due
 
-	wanted, asking bool
-	fruitless      int   // the requests in a row that have failed, or brought no news
-	allowedMs      int64 // the end of the back-off
-	expiresMs      int64
-	timer          *sim.Timer
+	brokers    []*Broker // nil before the first response
+	topicNames []string  // the topics in use, oldest first
+	topics     map[string]topicMetadata
+	leaders    map[*meta.Partition]leaderAndEpoch
+
+	needsUpdate  bool
+	isUpdating   bool // a request is in flight
+	attempts     int  // the requests in a row that have failed, or have named no new leader
+	backoffEndMs int64
+	expiresMs    int64
 }
 
-func newMetadata(timer *sim.Timer) metadata {
-	return metadata{timer: timer, topics: map[string]TopicMetadata{},
-		leaders: map[*meta.Partition]Leader{}}
-}
-
-// partitions returns those of a topic, or nil until they are known. The first call asks for them.
-func (n *network) partitions(topic string) []*meta.Partition {
-	m := &n.metadata
-	t, used := m.topics[topic]
-	if !used {
-		m.topics[topic], m.names = t, append(m.names, topic)
-		m.wanted, m.fruitless, m.allowedMs = true, 0, 0
-		n.poke()
+func newMetadataCache(n *network, timer *sim.Timer) *metadataCache {
+	return &metadataCache{
+		network: n,
+		cluster: n.cluster,
+		timer:   timer,
+		topics:  map[string]topicMetadata{},
+		leaders: map[*meta.Partition]leaderAndEpoch{},
 	}
-	return t.Partitions
+}
+
+// useTopic returns a topic's partitions, or nil until they are known. The first call for a topic
+// requests an update, without a back-off.
+func (m *metadataCache) useTopic(name string) []*meta.Partition {
+	if topic, ok := m.topics[name]; ok {
+		return topic.partitions
+	}
+	m.topics[name] = topicMetadata{}
+	m.topicNames = append(m.topicNames, name)
+	m.needsUpdate = true
+	m.attempts = 0
+	m.backoffEndMs = 0
+	m.network.scheduleTurn()
+	return nil
 }
 
 // topicError returns a topic's error in the last response.
-func (n *network) topicError(topic string) kerr.Code { return n.metadata.topics[topic].Err }
+func (m *metadataCache) topicError(name string) kerr.Code { return m.topics[name].err }
 
-// leader returns a partition's leader, and asks again if there is none. Its epoch never goes back,
-// and is -1 at first.
-func (n *network) leader(p *meta.Partition) Leader {
-	l, known := n.metadata.leaders[p]
-	if !known {
-		n.partitions(p.Topic.Name)
-		l.Epoch = -1
+// findLeader returns a partition's leader, and requests an update if none is known. The epoch is
+// replica.NoEpoch at first, and never decreases.
+func (m *metadataCache) findLeader(p *meta.Partition) leaderAndEpoch {
+	leader, isKnown := m.leaders[p]
+	if !isKnown {
+		m.useTopic(p.Topic.Name)
+		leader.epoch = replica.NoEpoch
 	}
-	if l.Broker == nil {
-		n.refresh()
+	if leader.broker == nil {
+		m.requestUpdate()
 	}
-	return l
+	return leader
 }
 
-// hint takes note of the leader that a broker has named along with an error.
-func (n *network) hint(p *meta.Partition, l Leader, from *Broker) {
-	if l.Broker != nil {
-		n.learn(p, l, from, true)
-	}
-}
-
-// sawEpoch forgets a partition's leader if a later epoch is known to exist.
-func (n *network) sawEpoch(p *meta.Partition, epoch int32) {
-	if l, known := n.metadata.leaders[p]; known && epoch > l.Epoch {
-		n.metadata.leaders[p] = Leader{Epoch: epoch}
-		n.refresh()
+// applyHint notes the leader, if any, that a broker has named along with an error.
+func (m *metadataCache) applyHint(p *meta.Partition, hint leaderAndEpoch, from *Broker) {
+	if hint.broker != nil {
+		m.updateLeader(p, hint, from, true)
 	}
 }
 
-func (m *metadata) isNews(p *meta.Partition, l Leader) bool {
-	old, known := m.leaders[p]
-	return !known || l.Epoch > old.Epoch ||
-		l.Epoch == old.Epoch && old.Broker == nil && l.Broker != nil
+// noteEpoch takes an epoch that is known to exist, and forgets the leader of an earlier one.
+func (m *metadataCache) noteEpoch(p *meta.Partition, epoch int32) {
+	leader, isKnown := m.leaders[p]
+	if isKnown && epoch > leader.epoch {
+		m.leaders[p] = leaderAndEpoch{epoch: epoch}
+		m.requestUpdate()
+	}
 }
 
-func (n *network) learn(p *meta.Partition, l Leader, from *Broker, isHint bool) {
-	m := &n.metadata
-	if !m.isNews(p, l) {
+// isNewer reports whether a leader should replace the one in the cache.
+func (m *metadataCache) isNewer(p *meta.Partition, leader leaderAndEpoch) bool {
+	old, isKnown := m.leaders[p]
+	if !isKnown || leader.epoch > old.epoch {
+		return true
+	}
+	return leader.epoch == old.epoch && old.broker == nil && leader.broker != nil
+}
+
+func (m *metadataCache) hasNewerLeader(topic topicMetadata) bool {
+	for i, p := range topic.partitions {
+		if m.isNewer(p, topic.leaders[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+// updateLeader stores and reports a leader, if it is newer than the one in the cache.
+func (m *metadataCache) updateLeader(p *meta.Partition, leader leaderAndEpoch, from *Broker,
+	isHint bool) {
+	if !m.isNewer(p, leader) {
 		return
 	}
-	_, known := m.leaders[p]
-	m.leaders[p], m.fruitless = l, 0
-	e := event.LeaderLearned{Client: n.who, From: from.Name, Epoch: l.Epoch, First: !known,
-		Hint: isHint}
-	if l.Broker != nil {
-		e.Leader = l.Broker.Name
+	_, wasKnown := m.leaders[p]
+	m.leaders[p] = leader
+	m.attempts = 0
+	e := event.LeaderLearned{
+		Client: m.network.client,
+		From:   from.Name,
+		Epoch:  leader.epoch,
+		First:  !wasKnown,
+		Hint:   isHint,
 	}
-	n.cluster.Emit(p, e)
+	if leader.broker != nil {
+		e.Leader = leader.broker.Name
+	}
+	m.cluster.Emit(p, e)
 }
 
-// refresh asks for metadata as soon as the back-off allows.
-func (n *network) refresh() {
-	if m := &n.metadata; !m.wanted {
-		m.wanted = true
-		n.poke()
+// requestUpdate makes the client ask for metadata as soon as the back-off allows.
+func (m *metadataCache) requestUpdate() {
+	if !m.needsUpdate {
+		m.needsUpdate = true
+		m.network.scheduleTurn()
 	}
 }
 
-func (m *metadata) dueMs() int64 {
-	if m.wanted {
-		return m.allowedMs
+func (m *metadataCache) nextUpdateMs() int64 {
+	if m.needsUpdate {
+		return m.backoffEndMs
 	}
 	return m.expiresMs
 }
 
-func (n *network) metadataDue() bool {
-	return !n.metadata.asking && n.metadata.dueMs() <= n.cluster.NowMs()
+func (m *metadataCache) isUpdateDue() bool {
+	return !m.isUpdating && m.nextUpdateMs() <= m.cluster.NowMs()
 }
 
-// updateMetadata sends a request if one is due and a broker can take it.
-func (n *network) updateMetadata() {
-	m, now := &n.metadata, n.cluster.NowMs()
-	if m.asking {
-		return
-	} else if now < m.dueMs() {
-		m.timer.Set(m.dueMs())
+// updateIfDue sends a request if one is due and a broker can take it.
+func (m *metadataCache) updateIfDue() {
+	if m.isUpdating {
 		return
 	}
-	p := n.leastLoaded()
-	if p == nil || !n.connect(p) {
+	if !m.isUpdateDue() {
+		m.timer.Set(m.nextUpdateMs())
 		return
 	}
-	if !m.wanted { // it has only expired
-		m.fruitless = 0
+	to := m.network.leastLoaded()
+	if to == nil {
+		return
 	}
-	m.asking, p.triedMs = true, now
-	r := NewMetadata(slices.Clip(m.names))
-	r.IsNews = func() bool {
-		return slices.ContainsFunc(r.Results, func(t TopicMetadata) bool {
-			return slices.ContainsFunc(t.Partitions,
-				func(p *meta.Partition) bool { return m.isNews(p, t.Leaders[p.Index]) })
-		})
+	to.connect()
+	if to.canSend() {
+		m.sendRequest(to)
 	}
-	n.send(p.node, &r.Call, func(outcome event.Break) {
-		m.asking, m.wanted = false, true
-		if m.fruitless++; outcome == event.Unbroken && len(r.Brokers) > 0 {
-			n.applyMetadata(r, p.node)
-		}
-		m.allowedMs = n.cluster.NowMs() + backoff(n.retryBackoffMs, maxBackoffMs, m.fruitless-1)
-		if len(m.names) > len(r.Topics) { // a topic has come into use meanwhile
-			m.wanted, m.allowedMs = true, 0
-		}
+}
+
+func (m *metadataCache) sendRequest(to *peer) {
+	if !m.needsUpdate { // the metadata has only expired, so this is not a retry
+		m.attempts = 0
+	}
+	m.isUpdating = true
+	to.lastTriedMs = m.cluster.NowMs()
+	req := newMetadataCall(slices.Clip(m.topicNames))
+	req.isNews = func() bool { return slices.ContainsFunc(req.results, m.hasNewerLeader) }
+	m.network.send(to.broker, &req.call, func(outcome event.Break) {
+		m.endUpdate(req, to.broker, outcome)
 	})
 }
 
-func (n *network) applyMetadata(r *Metadata, from *Broker) {
-	m := &n.metadata
-	m.brokers, m.wanted, m.expiresMs = r.Brokers, false, n.cluster.NowMs()+metadataMaxAgeMs
-	for i, t := range r.Results {
-		m.wanted = m.wanted || t.Err != kerr.None
-		for j, p := range t.Partitions {
-			n.learn(p, t.Leaders[j], from, false)
-			m.wanted = m.wanted || t.Leaders[j].Broker == nil
+// endUpdate is called when a request has been answered, or has failed.
+func (m *metadataCache) endUpdate(req *metadataCall, from *Broker, outcome event.Break) {
+	m.isUpdating = false
+	m.attempts++
+	if outcome == event.Unbroken && len(req.brokers) > 0 {
+		m.applyResponse(req, from)
+	} else {
+		m.needsUpdate = true
+	}
+	backoffMs := backoff(m.network.retryBackoffMs, maxBackoffMs, m.attempts-1)
+	m.backoffEndMs = m.cluster.NowMs() + backoffMs
+
+	hasNewTopic := len(m.topicNames) > len(req.topics)
+	if hasNewTopic {
+		m.needsUpdate = true
+		m.backoffEndMs = 0
+	}
+}
+
+// applyResponse stores a response. After an error or a missing leader, another update is needed.
+//
+// Differs from Kafka: Java would forget the partitions of a topic that has an error.
+func (m *metadataCache) applyResponse(req *metadataCall, from *Broker) {
+	m.brokers = req.brokers
+	m.needsUpdate = false
+	m.expiresMs = m.cluster.NowMs() + metadataMaxAgeMs
+	for i, name := range req.topics {
+		topic := req.results[i]
+		for j, leader := range topic.leaders {
+			m.updateLeader(topic.partitions[j], leader, from, false)
+			if leader.broker == nil {
+				m.needsUpdate = true
+			}
 		}
-		if t.Err != kerr.None { // Differs from Kafka: Java would forget the topic's partitions.
-			t.Partitions = m.topics[r.Topics[i]].Partitions
+		if topic.err != kerr.None {
+			m.needsUpdate = true
+			topic.partitions = m.topics[name].partitions
 		}
-		m.topics[r.Topics[i]] = t
+		m.topics[name] = topic
 	}
 }

@@ -1,97 +1,103 @@
 package kafka
 
 import (
-	"slices"
-
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/play/client"
-	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
+	"kaenlog/engine/wire"
 )
 
-// clusterAuthorizationFailed is an error that only a fault rule causes.
-const clusterAuthorizationFailed kerr.Code = 31
+// This file has the part of a Sender that completes, retries or fails a batch.
 
-// staleMetadataCodes are those that Java maps to an InvalidMetadataException.
-var staleMetadataCodes = []kerr.Code{3, 5, 6, 9, 13, 56, 72, 74, 80, 83, 84, 100, 103}
+// noOffset is the offset in a callback after a failure, or with acks=0.
+const noOffset = -1
 
-func newException(code kerr.Code, origin event.ExceptionOrigin) event.Exception {
-	return event.Exception{Name: event.ExceptionName(code), Err: code, Origin: origin}
+// handleDisconnect acts on an attempt whose connection has ended before the response.
+func (s *Sender) handleDisconnect(b *producerBatch, from *Broker, why event.Break) {
+	exception := newException(client.NetworkException, event.ConnectionLost)
+	if why == event.RequestTimeout {
+		exception = newException(kerr.RequestTimedOut, event.NoResponse)
+		exception.Ms = s.settings.RequestTimeoutMs
+	}
+	s.retryOrFail(b, from, exception)
 }
 
-// handleResponse acts on the outcome of one attempt, also if the batch has expired meanwhile.
-func (s *Sender) handleResponse(b *producerBatch, sent *sim.Batch, hint Leader,
-	broken event.Break) {
-	var x event.Exception
-	switch code := sent.Result.Code; {
-	case broken == event.RequestTimeout:
-		x = newException(kerr.RequestTimedOut, event.NoResponse)
-		x.Ms = s.settings.RequestTimeoutMs
-	case broken != event.Unbroken:
-		x = newException(client.NetworkException, event.ConnectionLost)
-	case s.settings.Acks == partition.AcksNone:
-		s.complete(b, -1, x)
-		return
-	case code == kerr.None || code == kerr.DuplicateSequenceNumber:
-		b.queue.acknowledge(b)
-		s.complete(b, sent.Result.BaseOffset, x)
-		return
-	default:
-		x = newException(code, event.BrokerError)
-	}
-	if x.Broker = sent.Node.Name; !b.done {
-		s.handleError(b, x)
-	}
-	if x.Origin == event.BrokerError && slices.Contains(staleMetadataCodes, x.Err) {
-		s.network.hint(b.queue.partition, hint, s.cluster.brokers[sent.Node.ID])
-		s.network.refresh()
-	}
-}
-
-// handleError retries a batch, or fails it.
-func (s *Sender) handleError(b *producerBatch, x event.Exception) {
-	hasAttempts := b.attempts < s.settings.Retries
-	hasTime := s.cluster.NowMs() < b.createdMs+s.settings.DeliveryTimeoutMs
+// handleResponse acts on a broker's result for a batch, even if the batch has expired meanwhile.
+func (s *Sender) handleResponse(b *producerBatch, from *Broker, result wire.PartitionResponse,
+	hint leaderAndEpoch) {
 	switch {
-	case x.Err == kerr.MessageTooLarge && len(b.ids) > 1:
-		s.split(b, x)
-	case hasAttempts && hasTime &&
-		(fault.Retriable(x.Err) || s.settings.Idempotent && isSequenceError(x.Err)):
-		if x.Err == kerr.OutOfOrderSequenceNumber && b.queue.hasGapBefore(b) {
-			b.queue.bumpFor = x.Err
-		}
-		b.attempts++
-		s.retry(b, event.Retrying{Exception: x, Attempts: b.attempts})
+	case s.settings.Acks == partition.AcksNone: // the request is written, and has no result
+		s.complete(b, noOffset, event.Exception{})
+	case result.Code == kerr.None || result.Code == kerr.DuplicateSequenceNumber:
+		b.queue.acknowledge(b)
+		s.complete(b, result.BaseOffset, event.Exception{})
 	default:
-		s.complete(b, -1, x)
-		if s.settings.Idempotent && slices.Contains(fatalCodes, x.Err) {
-			s.fatal = x
-		} else if s.settings.Idempotent && (hasAttempts || isSequenceError(x.Err)) {
-			b.queue.bumpFor = x.Err
+		s.retryOrFail(b, from, newException(result.Code, event.BrokerError))
+		if isStaleMetadata(result.Code) {
+			s.metadata.applyHint(b.queue.partition, hint, from)
+			s.metadata.requestUpdate()
 		}
 	}
 }
 
-// split handles a batch that is too large for its topic. Java 4.1.0 refills batches of batch.size
-// from it, outside buffer.memory and with all their retries. Without compression that gives the
-// same batch again, which is refused until it expires.
+// retryOrFail acts on a failed attempt, unless the batch is already done.
+func (s *Sender) retryOrFail(b *producerBatch, from *Broker, exception event.Exception) {
+	if b.isDone {
+		return
+	}
+	exception.Broker = from.Name
+	code := exception.Err
+	if code == kerr.MessageTooLarge && len(b.recordIDs) > 1 {
+		s.split(b, exception)
+		return
+	}
+
+	isRetriable := fault.Retriable(code) || (s.settings.Idempotent && isSequenceError(code))
+	hasAttempts := b.failedAttempts < s.settings.Retries
+	hasTime := s.cluster.NowMs() < b.createdMs+s.settings.DeliveryTimeoutMs
+	if isRetriable && hasAttempts && hasTime {
+		if code == kerr.OutOfOrderSequenceNumber && b.queue.hasGapBefore(b) {
+			b.queue.bumpReason = code
+		}
+		b.failedAttempts++
+		s.retry(b, event.Retrying{Exception: exception, Attempts: b.failedAttempts})
+		return
+	}
+
+	s.complete(b, noOffset, exception)
+	if !s.settings.Idempotent {
+		return
+	}
+	if isFatalForIdempotence(code) {
+		s.fatal = exception
+	} else if hasAttempts || isSequenceError(code) {
+		b.queue.bumpReason = code
+	}
+}
+
+// split handles a batch that is too large for its topic. Java 4.1.0 moves its records into new
+// batches of batch.size, which are outside buffer.memory and have all their retries. Without
+// compression the result is the same batch, which is refused again and again until it expires.
 //
 // Differs from Kafka: Java resends it without a back-off.
-func (s *Sender) split(b *producerBatch, x event.Exception) {
+func (s *Sender) split(b *producerBatch, exception event.Exception) {
 	s.freeMemory += b.memory
-	b.memory, b.attempts = 0, 0
+	b.memory = 0
+	b.failedAttempts = 0
 	b.splits++
-	s.retry(b, event.Retrying{Exception: x, Attempts: int64(b.splits), Split: true})
+	s.retry(b, event.Retrying{Exception: exception, Attempts: b.splits, Split: true})
 }
 
-// retry returns a batch to its queue, and completes and reports the event.
+// retry puts a batch back into its queue. It fills in the rest of the event, and emits that.
 func (s *Sender) retry(b *producerBatch, e event.Retrying) {
 	b.retryAtMs = s.cluster.NowMs() + s.backoffMs(e.Attempts)
 	b.queue.requeue(b)
-	e.From, e.Broker, e.Batch = s.producer.Name, e.Exception.Broker, b.sealed.ID
-	e.Left = s.settings.Retries - b.attempts
+	e.From = s.producer.Name
+	e.Broker = e.Exception.Broker
+	e.Batch = b.sealed.ID
+	e.Left = s.settings.Retries - b.failedAttempts
 	s.cluster.Emit(b.queue.partition, e)
 }
 
@@ -99,37 +105,50 @@ func (s *Sender) backoffMs(failures int64) int64 {
 	return backoff(s.settings.RetryBackoffMs, maxBackoffMs, int(failures-1))
 }
 
-// expire fails the batches that have reached delivery.timeout.ms, even in flight. After a fatal
-// error it fails all.
+// expireBatches fails the batches that have reached delivery.timeout.ms, even those in flight.
+// After a fatal error it fails all batches.
 //
 // Differs from Kafka: Java lets none expire while it waits for a producer id.
-func (s *Sender) expire() {
-	for ; len(s.incomplete) > 0; s.incomplete = s.incomplete[1:] {
-		switch b := s.incomplete[0]; {
-		case b.done:
+func (s *Sender) expireBatches() {
+	for len(s.incomplete) > 0 {
+		oldest := s.incomplete[0]
+		switch {
+		case oldest.isDone: // it only has to leave the list
 		case s.fatal.Name != "":
-			s.complete(b, -1, s.fatal)
-		case s.reached(b.createdMs + s.settings.DeliveryTimeoutMs):
-			x := newException(kerr.RequestTimedOut, event.BatchExpired)
-			x.Ms = s.cluster.NowMs() - b.createdMs
-			if s.complete(b, -1, x); s.settings.Idempotent && b.attempts > 0 {
-				b.queue.unresolved = max(b.queue.unresolved, b.nextSequence())
-			}
+			s.complete(oldest, noOffset, s.fatal)
+		case s.wakeup.dueOrSchedule(oldest.createdMs + s.settings.DeliveryTimeoutMs):
+			s.expire(oldest)
 		default:
 			return
 		}
+		s.incomplete = s.incomplete[1:]
 	}
 }
 
-// complete runs a batch's callbacks unless they have run, and frees its memory.
-func (s *Sender) complete(b *producerBatch, baseOffset int64, x event.Exception) {
-	if b.done {
+func (s *Sender) expire(b *producerBatch) {
+	exception := newException(kerr.RequestTimedOut, event.BatchExpired)
+	exception.Ms = s.cluster.NowMs() - b.createdMs
+	s.complete(b, noOffset, exception)
+	if s.settings.Idempotent && b.failedAttempts > 0 {
+		b.queue.unresolvedEnd = max(b.queue.unresolvedEnd, b.nextSequence())
+	}
+}
+
+// complete runs a batch's callbacks and frees its memory, unless it is already done.
+func (s *Sender) complete(b *producerBatch, baseOffset int64, exception event.Exception) {
+	if b.isDone {
 		return
 	}
+	b.isDone = true
 	q := b.queue
 	q.remove(b)
-	b.done, q.outstanding = true, removeBatch(q.outstanding, b)
+	q.outstanding = removeBatch(q.outstanding, b)
 	s.freeMemory += b.memory
-	s.cluster.Emit(q.partition, event.Completed{From: s.producer.Name, Records: b.ids,
-		Batch: b.sealed.ID, BaseOffset: baseOffset, Exception: x})
+	s.cluster.Emit(q.partition, event.Completed{
+		From:       s.producer.Name,
+		Records:    b.recordIDs,
+		Batch:      b.sealed.ID,
+		BaseOffset: baseOffset,
+		Exception:  exception,
+	})
 }

@@ -1,17 +1,15 @@
 package kafka
 
 import (
-	"math"
-
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
 )
 
-// Sender is one run of the Java producer, for Kafka mode: a Producer that batches, sends and
-// retries by itself. This file has its loop. Records enter in accumulator.go, responses are handled
-// in retry.go, and idempotence.go keeps the sequences.
+// Sender is one run of the Java producer: it batches, sends and retries by itself. This file has
+// its turn, which sends the batches that are due.
 //
 // Source: KafkaProducer, RecordAccumulator, Sender and TransactionManager.
 type Sender struct {
@@ -19,84 +17,95 @@ type Sender struct {
 	cluster  *Cluster
 	settings meta.ProducerSettings
 	network  *network
+	metadata *metadataCache // the network's
 	timer    *sim.Timer
-	nextMs   int64 // the earliest deadline that the current turn has seen
+	wakeup   wakeup
 
-	blocked    []sentRecord // that wait for metadata or memory, oldest first
-	freeMemory int64
-	exhausted  bool // the blocked records wait for memory
-	sticky     map[*meta.Topic]*stickyPartition
+	pending       []pendingRecord // they wait for metadata or memory, oldest first
+	freeMemory    int64           // what is left of buffer.memory
+	isOutOfMemory bool            // a record has waited for memory since pending was last empty
+	sticky        map[*meta.Topic]*stickyPartition
 
 	queues     []*batchQueue    // in the order of first use
-	drainFrom  int              // the queue that last did not fit into a request
-	incomplete []*producerBatch // oldest first; some behind the first may be done
+	drainStart int              // the index of the queue whose batch last did not fit into a request
+	incomplete []*producerBatch // oldest first; a batch that is done stays until it is the first
 
-	initAtMs int64           // when it may ask for a producer id; math.MaxInt64 while it does
-	fatal    event.Exception // if set, every batch fails with it
+	nextIDRequestMs int64           // when it may ask for a producer id; never while it is asking
+	fatal           event.Exception // if this is set, every batch fails with it
 }
 
-// NewSender starts a Java producer. An earlier run of that name is closed as by close() on another
-// thread: it stops lingering, and ends after its last callback. Its loads pass to the new run.
-func (p *Cluster) NewSender(name string, settings meta.ProducerSettings) *Sender {
-	if old := p.senders[name]; old != nil {
+// NewSender starts a producer. If one with this name is running, that is closed as if another
+// thread had called close(): it stops lingering, and ends after its last callback. Its loads move
+// to the new producer.
+func (c *Cluster) NewSender(name string, settings meta.ProducerSettings) *Sender {
+	if old, ok := c.senders[name]; ok {
 		old.producer.Replaced = true
-		old.network.poke()
+		old.network.scheduleTurn()
 	}
-	s := &Sender{cluster: p, settings: settings, freeMemory: settings.BufferMemory,
-		sticky: map[*meta.Topic]*stickyPartition{}}
+	s := &Sender{
+		cluster:    c,
+		settings:   settings,
+		wakeup:     wakeup{cluster: c},
+		freeMemory: settings.BufferMemory,
+		sticky:     map[*meta.Topic]*stickyPartition{},
+	}
 	s.settings.BatchSize = max(settings.BatchSize, 1)
-	s.producer = p.clients.StartProducer(event.ProducerStarted{Name: name, Acks: settings.Acks,
-		Idempotent: settings.Idempotent, Settings: settings})
-	s.timer = p.NewTimer(sim.TimeoutsTurn, s.runOnce)
-	s.network = newNetwork(p, s.producer.Actor(), networkSettings{
-		requestTimeoutMs: settings.RequestTimeoutMs, maxInFlight: settings.MaxInFlight,
-		retryBackoffMs: settings.RetryBackoffMs}, s.runOnce)
-	s.network.poke()
-	p.senders[name] = s
+	s.producer = c.clients.StartProducer(event.ProducerStarted{
+		Name:       name,
+		Acks:       settings.Acks,
+		Idempotent: settings.Idempotent,
+		Settings:   settings,
+	})
+	s.timer = c.NewTimer(sim.TimeoutsTurn, s.runTurn)
+	s.network = newNetwork(c, s.producer.Actor(), networkSettings{
+		requestTimeoutMs: settings.RequestTimeoutMs,
+		maxInFlight:      settings.MaxInFlight,
+		retryBackoffMs:   settings.RetryBackoffMs,
+	}, s.runTurn)
+	s.metadata = s.network.metadata
+	c.senders[name] = s
 	return s
 }
 
-// Sender returns the latest run of a Java producer, or nil.
-func (p *Cluster) Sender(name string) *Sender { return p.senders[name] }
+// Sender returns the latest run of a producer, or nil.
+func (c *Cluster) Sender(name string) *Sender { return c.senders[name] }
 
-// runOnce does all that is possible now, and sets the timer for the next deadline.
-func (s *Sender) runOnce() error {
-	s.nextMs = math.MaxInt64
+// runTurn does all that the producer can do now, and sets the timer for its next deadline.
+func (s *Sender) runTurn() error {
+	s.wakeup.reset()
 	s.cluster.Spend(int64(len(s.queues)))
-	s.expire()
-	for s.admit() { // a new batch may fail at once, which frees its memory again
-		s.expire()
+	for { // a new batch may fail at once, which frees its memory for more records
+		s.expireBatches()
+		progressed := s.accumulatePending()
+		if !progressed {
+			break
+		}
 	}
-	s.resolveSequences()
-	if s.settings.Idempotent && !s.producer.Idempotent() {
-		s.initProducerID()
-	} else if err := s.sendDue(); err != nil {
+	s.bumpEpochIfNeeded()
+
+	needsID := s.settings.Idempotent && s.producer.ID == batch.NoProducerID
+	if needsID {
+		s.requestProducerID()
+	} else if err := s.sendDueBatches(); err != nil {
 		return err
 	}
+
 	s.timer.Stop()
-	if s.producer.Replaced && len(s.incomplete) == 0 && len(s.blocked) == 0 {
+	isIdle := len(s.incomplete) == 0 && len(s.pending) == 0
+	if s.producer.Replaced && isIdle {
 		s.network.close()
-	} else if s.nextMs < math.MaxInt64 {
-		s.timer.Set(s.nextMs)
+	} else if s.wakeup.atMs != never {
+		s.timer.Set(s.wakeup.atMs)
 	}
 	return nil
 }
 
-// reached reports whether a time has come. If not, the loop runs again by then.
-func (s *Sender) reached(ms int64) bool {
-	if ms <= s.cluster.NowMs() {
-		return true
-	}
-	s.nextMs = min(s.nextMs, ms)
-	return false
-}
-
-// sendDue sends requests for as long as a batch is due and its leader can take one.
-func (s *Sender) sendDue() error {
+// sendDueBatches sends requests for as long as a batch is due and its leader can take a request.
+func (s *Sender) sendDueBatches() error {
 	for _, q := range s.queues {
-		for s.isDue(q) {
-			to := s.network.leader(q.partition).Broker
-			if !s.network.ready(to) {
+		for s.batchDueOrSchedule(q) {
+			to := s.metadata.findLeader(q.partition).broker
+			if !s.network.readyOrConnect(to) {
 				break
 			}
 			if err := s.sendRequest(to); err != nil {
@@ -107,44 +116,56 @@ func (s *Sender) sendDue() error {
 	return nil
 }
 
-// isDue reports whether a queue's first batch is a reason for a request.
-func (s *Sender) isDue(q *batchQueue) bool {
-	b := s.sendable(q)
-	return b != nil && (b.full || s.exhausted || s.producer.Replaced ||
-		s.reached(b.createdMs+s.settings.LingerMs))
+// batchDueOrSchedule reports whether a queue's first batch needs a request now. If the batch is
+// lingering, it schedules a turn for the end of linger.ms.
+func (s *Sender) batchDueOrSchedule(q *batchQueue) bool {
+	b := s.findSendable(q)
+	if b == nil {
+		return false
+	}
+	skipsLinger := b.isFull || s.isOutOfMemory || s.producer.Replaced
+	return skipsLinger || s.wakeup.dueOrSchedule(b.createdMs+s.settings.LingerMs)
 }
 
-// sendable returns a queue's first batch if a request to its leader may take it, or else nil.
-func (s *Sender) sendable(q *batchQueue) *producerBatch {
+// findSendable returns a queue's first batch if a request to its leader may take it, or else nil.
+// If the batch is backing off, it schedules a turn for the retry.
+func (s *Sender) findSendable(q *batchQueue) *producerBatch {
 	b := q.first()
 	if b == nil {
 		return nil
 	}
-	switch leader := s.network.leader(q.partition); {
-	case leader.Broker == nil,
-		s.settings.MaxInFlight == 1 && q.inFlight > 0,
-		leader.Epoch <= b.leaderEpoch && !s.reached(b.retryAtMs),
-		s.settings.Idempotent && !s.isInTurn(b):
+	leader := s.metadata.findLeader(q.partition)
+	waitsForEarlierBatch := s.settings.MaxInFlight == 1 && q.inFlight > 0
+	if leader.broker == nil || waitsForEarlierBatch {
+		return nil
+	}
+	hasNewLeader := leader.epoch > b.leaderEpoch // which ends a back-off
+	if !hasNewLeader && !s.wakeup.dueOrSchedule(b.retryAtMs) {
+		return nil
+	}
+	if s.settings.Idempotent && !s.isNextInSequence(b) {
 		return nil
 	}
 	return b
 }
 
-// drain takes one batch from each partition that a broker leads, whether or not it is due.
+// drain takes one sendable batch from each partition that a broker leads, whether or not it is due,
+// up to max.request.size.
 //
 // Differs from Kafka: Java stops at a batch that waits for an earlier sequence, and so holds up the
 // broker's other partitions too.
 func (s *Sender) drain(to *Broker) (batches []*producerBatch) {
 	var size int64
 	for i := range s.queues {
-		i = (s.drainFrom + i) % len(s.queues)
-		q := s.queues[i]
-		b := s.sendable(q)
-		if b == nil || s.network.leader(q.partition).Broker != to {
+		index := (s.drainStart + i) % len(s.queues)
+		q := s.queues[index]
+		b := s.findSendable(q)
+		if b == nil || s.metadata.findLeader(q.partition).broker != to {
 			continue
 		}
-		if size += b.size; size > s.settings.MaxRequestSize && batches != nil {
-			s.drainFrom = i
+		size += b.size
+		if size > s.settings.MaxRequestSize && len(batches) > 0 {
+			s.drainStart = index
 			break
 		}
 		q.remove(b)
@@ -153,23 +174,36 @@ func (s *Sender) drain(to *Broker) (batches []*producerBatch) {
 	return batches
 }
 
-func (s *Sender) sendRequest(to *Broker) error {
+// sendRequest sends one Produce request to a broker that is ready.
+func (s *Sender) sendRequest(to *Broker) (err error) {
 	batches := s.drain(to)
 	outgoing := make([]sim.Outgoing, len(batches))
 	var faults sim.Faults
 	for i, b := range batches {
-		if err := s.seal(b, to.Name); err != nil {
+		if b.isSealed() {
+			err = s.prepareResend(b, to)
+		} else {
+			err = s.seal(b, to)
+		}
+		if err != nil {
 			return err
 		}
 		b.queue.inFlight++
-		b.leaderEpoch, outgoing[i] = s.network.leader(b.queue.partition).Epoch, b.sealed
-		b.takeFaults(&faults)
+		b.leaderEpoch = s.metadata.findLeader(b.queue.partition).epoch
+		b.moveFaults(&faults)
+		outgoing[i] = b.sealed
 	}
-	r := newProduce(s.producer, to, outgoing, s.settings.Acks, s.settings.RequestTimeoutMs, faults)
-	s.network.send(to, &r.Call, func(broken event.Break) {
+
+	timeoutMs := s.settings.RequestTimeoutMs
+	req := newProduceCall(s.producer, to, outgoing, s.settings.Acks, timeoutMs, faults)
+	s.network.send(to, &req.call, func(outcome event.Break) {
 		for i, b := range batches {
 			b.queue.inFlight--
-			s.handleResponse(b, r.request.Batches[i], r.hints[i], broken)
+			if outcome == event.Unbroken {
+				s.handleResponse(b, to, req.produce.Batches[i].Result, req.hints[i])
+			} else {
+				s.handleDisconnect(b, to, outcome)
+			}
 		}
 	})
 	return nil

@@ -43,29 +43,36 @@ func (s *kafkaMode) canFetchFromLeader(c *command, l *model.Log) *Error {
 
 func (s *kafkaMode) stop(c *command) *Error { return s.failure(c, s.broker().Shutdown()) }
 
+// canKill checks a kill of the target broker or, if the command has a NAME, of a consumer. For the
+// name of anything else, the error says which command to use.
 func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
 	name := c.Get("NAME").Text
+	hasName := func(b *model.Broker) bool { return b.Name == name }
 	switch {
 	case name == "":
 		return s.needUp(c, l)
-	case slices.ContainsFunc(s.model.Brokers, func(b *model.Broker) bool { return b.Name == name }):
+	case slices.ContainsFunc(s.model.Brokers, hasName):
 		return s.impossible(c, errKillWhich, name)
 	case s.consumers[name] != nil:
+		return s.needLoop(c, l)
 	case name == syntax.Controller:
 		return s.impossible(c, errKillWhat, name, "crash")
 	case name == syntax.Coordinator:
 		return s.impossible(c, errKillWhat, name, "restart")
 	case s.model.Producer(name) != nil:
 		return s.impossible(c, errKillWhat, name, "load 0 --from")
-	case s.model.Group(name) == nil && option.Near(name, s.names("consumer")) == nil:
-		return s.impossible(c, errNoProcess, name, strings.Join(s.names("process"), ", "),
-			l.Partition.Name)
 	}
-	return s.needLoop(c, l)
+	mayMeanConsumer := s.model.Group(name) != nil || option.Near(name, s.names("consumer")) != nil
+	if mayMeanConsumer {
+		return s.needLoop(c, l)
+	}
+	choices := strings.Join(s.names("process"), ", ")
+	return s.impossible(c, errNoProcess, name, choices, l.Partition.Name)
 }
 
 func (s *kafkaMode) kill(c *command) *Error {
-	if name := c.Get("NAME"); name.Given() {
+	name := c.Get("NAME")
+	if name.Given() {
 		s.spendOnHeld(name.Text)
 		s.consumers[name.Text].Kill()
 		return nil
@@ -75,7 +82,8 @@ func (s *kafkaMode) kill(c *command) *Error {
 
 // canCrash allows a crash after stop or kill, since the machine still runs.
 func (s *kafkaMode) canCrash(c *command, l *model.Log) *Error {
-	switch isController := c.Broker().Text == syntax.Controller; {
+	isController := c.Broker().Text == syntax.Controller
+	switch {
 	case isController && !s.kafka.ControllerUp():
 		return s.impossible(c, errControllerDown)
 	case !isController && !s.broker().Powered():
@@ -92,10 +100,15 @@ func (s *kafkaMode) crash(c *command) *Error {
 	return s.crashBroker(c)
 }
 
-// canRestart wants a name while a broker is down: the leader may no longer be the one meant.
+// canRestart refuses a restart without a name if the leader is up and another broker is down or
+// stopping. It would restart the leader, but the script may mean the broker that led before.
 func (s *kafkaMode) canRestart(c *command, l *model.Log) *Error {
+	if c.Broker().Given() || !l.Up {
+		return nil
+	}
 	for _, b := range s.model.Brokers {
-		if !c.Broker().Given() && l.Up && (!b.Up || b.Stopping) && b != l.Broker {
+		isDownOrStopping := !b.Up || b.Stopping
+		if isDownOrStopping && b != l.Broker {
 			return s.impossible(c, errRestartWhich, b.Name, l.Name)
 		}
 	}
@@ -128,7 +141,7 @@ func (s *kafkaMode) isolate(c *command) *Error {
 	return nil
 }
 
-// heal reconnects the named broker, or else all.
+// heal reconnects the named broker, or all brokers if none is named.
 func (s *kafkaMode) heal(c *command) *Error {
 	for _, b := range s.kafka.Brokers() {
 		if b == s.broker() || !c.Has("BROKER") {
@@ -145,16 +158,21 @@ func (s *kafkaMode) canPlaceTopic(c *command, l *model.Log) *Error {
 	return s.canChangeTopic(c, l)
 }
 
-// elect leaves the first failure for expect. As for kafka-leader-election, a partition
-// that needs no election does not count, unless none needs one.
+// elect holds an election in each target partition, and saves the first failure for expect. As with
+// kafka-leader-election, ELECTION_NOT_NEEDED is only a failure if no partition needs an election.
 func (s *kafkaMode) elect(c *command) *Error {
-	failure, otherwise := kerr.None, kerr.ElectionNotNeeded
+	firstFailure := kerr.None
+	wasNeeded := false
 	for _, l := range s.targets {
 		code := s.kafka.ElectLeader(s.partition(l.Partition), c.Has("--unclean"))
 		if code != kerr.ElectionNotNeeded {
-			failure, otherwise = cmp.Or(failure, code), kerr.None
+			wasNeeded = true
+			firstFailure = cmp.Or(firstFailure, code)
 		}
 	}
-	s.last.clientError = syntax.CodeName(cmp.Or(failure, otherwise))
+	if !wasNeeded {
+		firstFailure = kerr.ElectionNotNeeded
+	}
+	s.last.clientError = syntax.CodeName(firstFailure)
 	return nil
 }

@@ -26,11 +26,13 @@ var (
 		"{0} ไม่ใช่ member ของ group ถ้าจะให้หยุดชั่วคราวให้เขียน {1}"}
 )
 
-// loopSettings returns those of a consumer command, over those of config.
+// loopSettings returns the settings of a consumer command. They override those of config.
 func (s *kafkaMode) loopSettings(c *command) event.LoopSettings {
 	l := client.DefaultSettings(s.config.Settings.Consumers)
-	if reset := c.Get("auto.offset.reset"); reset.Given() {
-		l.ResetToLatest, l.NeverResets = reset.Text == "latest", reset.Text == "none"
+	reset := c.Get("auto.offset.reset")
+	if reset.Given() {
+		l.ResetToLatest = reset.Text == "latest"
+		l.NeverResets = reset.Text == "none"
 	}
 	l.Assignor = cmp.Or(c.Get("partition.assignment.strategy").Text, l.Assignor)
 	l.SessionTimeoutMs = c.Number("session.timeout.ms", l.SessionTimeoutMs)
@@ -39,21 +41,24 @@ func (s *kafkaMode) loopSettings(c *command) event.LoopSettings {
 	l.MaxPollRecords = c.Number("max.poll.records", l.MaxPollRecords)
 	l.AutoCommitIntervalMs = c.Number("auto.commit.interval.ms", l.AutoCommitIntervalMs)
 	l.RequestTimeoutMs = c.Number("request.timeout.ms", l.RequestTimeoutMs)
-	l.Rate, l.CommitsBefore = c.Number("--rate", l.Rate), c.Get("--commit").Text == "before"
+	l.Rate = c.Number("--rate", l.Rate)
+	l.CommitsBefore = c.Get("--commit").Text == "before"
 	return l
 }
 
 func (s *kafkaMode) canStartLoop(c *command, at *model.Log) *Error {
-	if l := s.loopSettings(c); l.HeartbeatIntervalMs >= l.SessionTimeoutMs {
-		return s.impossible(c, errHeartbeat, itoa(l.SessionTimeoutMs))
+	settings := s.loopSettings(c)
+	if settings.HeartbeatIntervalMs >= settings.SessionTimeoutMs {
+		return s.impossible(c, errHeartbeat, itoa(settings.SessionTimeoutMs))
 	}
-	if s.consumers[c.Get("NAME").Text] == nil && len(s.consumers) == maxLoops {
+	isNewName := s.consumers[c.Get("NAME").Text] == nil
+	if isNewName && len(s.consumers) == maxLoops {
 		return s.overLimit(c, errLoops, maxLoops)
 	}
 	return s.canStartConsumer(c, at)
 }
 
-// startConsumer first kills an earlier run of that name.
+// startConsumer starts a consumer. If one with this name is running, it is killed first.
 func (s *kafkaMode) startConsumer(c *command) *Error {
 	name := c.Get("NAME").Text
 	if old, ok := s.consumers[name]; ok {
@@ -74,31 +79,35 @@ func (s *kafkaMode) startConsumer(c *command) *Error {
 // needLoop refuses a command for a consumer that is not running.
 func (s *kafkaMode) needLoop(c *command, _ *model.Log) *Error {
 	name := cmp.Or(c.Get("NAME").Text, c.Get("--from").Text)
-	switch who := s.model.Consumer(name); {
-	case who == nil && s.model.Broker(name) != nil:
+	consumer := s.model.Consumer(name)
+	switch {
+	case consumer == nil && s.model.Broker(name) != nil:
 		return s.impossible(c, errIsBroker, name)
-	case who == nil:
+	case consumer == nil:
 		return s.unknownConsumer(c, cmp.Or(name, defaultConsumer))
-	case !s.consumers[who.Name].Ended():
+	case !s.consumers[consumer.Name].Ended():
 		return nil
-	case who.IsMember:
-		return s.impossible(c, errEnded, who.Name, who.Group.Name)
+	case consumer.IsMember:
+		return s.impossible(c, errEnded, consumer.Name, consumer.Group.Name)
 	default:
-		return s.impossible(c, errLoopEnded, who.Name)
+		return s.impossible(c, errLoopEnded, consumer.Name)
 	}
 }
 
-// canControlLoop refuses leave, freeze and thaw. Only leave needs no group.
+// canControlLoop checks leave, freeze and thaw. Only leave works for a consumer without a group.
 func (s *kafkaMode) canControlLoop(c *command, l *model.Log) *Error {
 	name := c.Get("NAME").Text
-	switch err := s.needLoop(c, l); {
-	case s.consumers[name] == nil && s.model.Producer(name) != nil:
+	isProducer := s.consumers[name] == nil && s.model.Producer(name) != nil
+	if isProducer {
 		return s.impossible(c, errNeedsMember, name, "load 0 --from "+name)
-	case err != nil:
+	}
+	if err := s.needLoop(c, l); err != nil {
 		return err
-	case s.consumers[name].IsMember:
+	}
+	if s.consumers[name].IsMember {
 		return s.canControlMember(c, l)
-	case c.Name() != "leave":
+	}
+	if c.Name() != "leave" {
 		return s.impossible(c, errNeedsMember, name, "rate "+name+" 0/s")
 	}
 	return nil
@@ -107,8 +116,10 @@ func (s *kafkaMode) canControlLoop(c *command, l *model.Log) *Error {
 func (s *kafkaMode) canSeek(c *command, l *model.Log) *Error {
 	if err := s.needLoop(c, l); err != nil {
 		return err
-	} else if who := s.consumerOf(c); who.IsMember && len(who.Owned) == 0 {
-		return s.impossible(c, errNotAssigned, who.Name)
+	}
+	consumer := s.consumerOf(c)
+	if consumer.IsMember && len(consumer.Owned) == 0 {
+		return s.impossible(c, errNotAssigned, consumer.Name)
 	}
 	return s.canAct(c, l)
 }
@@ -124,15 +135,17 @@ func (s *kafkaMode) freezeOrThaw(c *command) *Error {
 }
 
 func (s *kafkaMode) leave(c *command) *Error {
-	s.spendOnHeld(c.Get("NAME").Text)
-	return s.failure(c, s.consumers[c.Get("NAME").Text].Close())
+	name := c.Get("NAME").Text
+	s.spendOnHeld(name)
+	return s.failure(c, s.consumers[name].Close())
 }
 
-// loopsNamed returns the running consumers that have a name, or whose group has it.
+// loopsNamed returns the running consumers that have this name, or whose group has it.
 func (s *kafkaMode) loopsNamed(name string) (loops []*kafka.Loop) {
-	for _, who := range s.model.Consumers {
-		isMeant := who.Name == name || who.IsMember && who.Group.Name == name
-		if loop := s.consumers[who.Name]; isMeant && !loop.Ended() {
+	for _, consumer := range s.model.Consumers {
+		isInGroup := consumer.IsMember && consumer.Group.Name == name
+		loop := s.consumers[consumer.Name]
+		if (consumer.Name == name || isInGroup) && !loop.Ended() {
 			loops = append(loops, loop)
 		}
 	}
@@ -140,7 +153,8 @@ func (s *kafkaMode) loopsNamed(name string) (loops []*kafka.Loop) {
 }
 
 func (s *kafkaMode) canSetRate(c *command, l *model.Log) *Error {
-	switch name := c.Get("NAME").Text; {
+	name := c.Get("NAME").Text
+	switch {
 	case s.loopsNamed(name) != nil:
 		return nil
 	case s.consumers[name] == nil && s.model.Group(name) != nil:

@@ -4,8 +4,8 @@ import (
 	"kaenlog/engine/internal/view/model"
 )
 
-// The limits of Kafka mode, in which a short script can ask for much. Those on records and events
-// bound its memory, so they shrink with Options.MaxBytes.
+// The limits of Kafka mode, in which a short script can cause a lot of work. The limits on records
+// and events bound its memory, so they shrink with Options.MaxBytes.
 const (
 	maxRecords = 50_000
 	maxEvents  = 3_000_000
@@ -35,7 +35,7 @@ var (
 		"จำนวน fault rule เกินขีดจำกัด {0} ให้ใส่ fault off ก่อน"}
 )
 
-// scaled returns a limit in proportion to that on bytes.
+// scaled shrinks a limit by the same factor as the session's limit on bytes.
 func (s *kafkaMode) scaled(limit int64) int64 { return max(limit*s.maxBytes/MaxBytes, 1) }
 
 // overLimit refuses a command before it has done anything, so that a session can go on.
@@ -45,15 +45,19 @@ func (s *kafkaMode) overLimit(c *command, m message, args ...any) *Error {
 	return err
 }
 
+// needRoom refuses a command if this many more records would exceed the limit.
 func (s *kafkaMode) needRoom(c *command, records int64) *Error {
-	if total := int64(len(s.model.Records())) + records; total > s.scaled(maxRecords) {
-		return s.overLimit(c, errRecords, total, s.scaled(maxRecords))
+	total := int64(len(s.model.Records())) + records
+	limit := s.scaled(maxRecords)
+	if total > limit {
+		return s.overLimit(c, errRecords, total, limit)
 	}
 	return nil
 }
 
 func (s *kafkaMode) canAddFault(c *command, _ *model.Log) *Error {
-	if _, ok := c.FaultRule(); ok && s.faults == maxFaults {
+	_, addsRule := c.FaultRule()
+	if addsRule && s.faults == maxFaults {
 		return s.overLimit(c, errFaults, maxFaults)
 	}
 	return nil

@@ -75,7 +75,10 @@ func (s *kafkaMode) exceededLimit(c *command) *Error {
 
 func (s *kafkaMode) advance(ms int64) error { return s.kafka.Wait(ms) }
 
-func (s *kafkaMode) loads() (count int, rate int64) { return s.kafka.Loads(), s.kafka.LoadRate() }
+func (s *kafkaMode) loads() (count int, rate int64) {
+	loads := s.kafka.Loads()
+	return loads.Count(), loads.Rate()
+}
 
 var kafkaExpectations = expectRules{
 	eachSent:     (*query).eachRecord,

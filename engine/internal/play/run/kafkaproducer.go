@@ -12,10 +12,11 @@ func (s *kafkaMode) startProducer(c *command) *Error {
 	return nil
 }
 
-// senderOf returns the producer that a command names, or else the current one. Without any, it
-// starts the default one.
+// senderOf returns the producer that a command names, or else the current one. If there is none,
+// it starts the default one.
 func (s *kafkaMode) senderOf(c *command) *kafka.Sender {
-	if p := s.model.Producer(c.Get("--from").Text); p != nil {
+	p := s.model.Producer(c.Get("--from").Text)
+	if p != nil {
 		return s.kafka.Sender(p.Name)
 	}
 	settings, _ := meta.ResolveProducer(nil)
@@ -23,36 +24,41 @@ func (s *kafkaMode) senderOf(c *command) *kafka.Sender {
 }
 
 func (s *kafkaMode) canSend(c *command, _ *model.Log) *Error {
-	if from := c.Get("--from"); from.Given() && s.model.Producer(from.Text) == nil {
+	from := c.Get("--from")
+	if from.Given() && s.model.Producer(from.Text) == nil {
 		return s.unknownName(c, "producer", from.Text, errNoProducer, errMeantProducer)
 	}
 	return s.needRoom(c, int64(len(c.Batch)))
 }
 
 func (s *kafkaMode) send(c *command) *Error {
-	only, before := s.partition(s.target().Partition), len(s.model.Records())
-	topic := only.Topic
-	if !c.Has("--partition") {
-		only = nil
+	target := s.partition(s.target().Partition)
+	var chosen *meta.Partition // nil leaves the choice to the producer
+	if c.Has("--partition") {
+		chosen = target
 	}
-	s.senderOf(c).Send(c.Batch, topic, only, faultsOf(c))
-	s.last.handed(s.model.Records()[before:])
+	firstNew := len(s.model.Records())
+	s.senderOf(c).Send(c.Batch, target.Topic, chosen, faultsOf(c))
+	s.last.handed(s.model.Records()[firstNew:])
 	return nil
 }
 
-// load starts one load. With a rate of 0 it stops all that its options match.
+// load starts one load. With a rate of 0 it stops all loads that its options match.
 func (s *kafkaMode) load(c *command) *Error {
-	switch topic := s.partition(s.target().Partition).Topic; {
+	loads := s.kafka.Loads()
+	topic := s.partition(s.target().Partition).Topic
+	switch {
 	case c.Rate() > 0:
-		s.senderOf(c).Load(topic, c.Rate(), int(c.Get("--keys").N))
+		loads.Start(s.senderOf(c), topic, c.Rate(), int(c.Get("--keys").N))
 	case c.Has("--topic"):
-		s.kafka.StopLoads(c.Get("--from").Text, topic)
+		loads.Stop(c.Get("--from").Text, topic)
 	default:
-		s.kafka.StopLoads(c.Get("--from").Text, nil)
+		loads.Stop(c.Get("--from").Text, nil)
 	}
 	return nil
 }
 
+// fault adds a rule or, for "fault off", removes all rules.
 func (s *kafkaMode) fault(c *command) *Error {
 	if rule, ok := c.FaultRule(); ok {
 		s.faults++
