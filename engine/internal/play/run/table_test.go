@@ -68,7 +68,15 @@ func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 			if m, ok := n.(*ast.CompositeLit); ok && len(m.Elts) >= 2 &&
 				isMessage(types.ExprString(m.Type)) {
 				texts := m.Elts[len(m.Elts)-2:] // a note on Kafka begins with its id
-				if checked++; !slices.Equal(placeholders(texts[0]), placeholders(texts[1])) {
+				english := placeholders(texts[0])
+				thai := placeholders(texts[1])
+				// In these released sentences, Thai repeats a name where English has a pronoun.
+				if filepath.ToSlash(name) == "../../view/report/shared.go" {
+					english = slices.Compact(english)
+					thai = slices.Compact(thai)
+				}
+				checked++
+				if !slices.Equal(english, thai) {
 					t.Errorf("%s: the placeholders differ", files.Position(m.Pos()))
 				}
 			}
