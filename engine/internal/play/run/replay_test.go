@@ -27,10 +27,9 @@ func TestEventsAloneTellTheSameStory_CI(t *testing.T) {
 		s := New(Options{Story: true})
 		commands, _ := s.Parser.Script(script)
 		steps := make([][]event.Event, len(commands))
-		s.config.Observe = func(e event.Event) {
+		s.AddObserver(func(e event.Event) {
 			steps[len(s.commands)-1] = append(steps[len(s.commands)-1], e)
-			s.observe(e)
-		}
+		})
 		for _, c := range commands {
 			s.Run(c)
 		}

@@ -60,7 +60,7 @@ func TestACommandIsImpossibleExactlyIfItFails_CI(t *testing.T) {
 	}
 	for _, name := range syntax.CommandNames() {
 		if !slices.Contains(names, name) {
-			t.Errorf("add a line with %s to offered", name)
+			t.Errorf("add samples to the row of %s in syntax/commands.go", name)
 		}
 	}
 }

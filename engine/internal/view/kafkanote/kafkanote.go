@@ -150,11 +150,8 @@ func (w *Watcher) checkFollowers(p *model.Partition, awaited replica.Set) {
 	}
 }
 
-// Restarted is called when a broker has recovered its logs, before it gets its roles.
+// Restarted is called in step mode when a broker has recovered its logs, before it gets its roles.
 func (w *Watcher) Restarted(n *model.Broker) {
-	if w.model.Settings.KafkaMode {
-		return
-	}
 	for _, p := range w.model.Partitions {
 		r := p.Replicas[n.ID]
 		switch next := w.successor(r.Partition); {
@@ -169,11 +166,8 @@ func (w *Watcher) Restarted(n *model.Broker) {
 	}
 }
 
-// Electing is called before the script elects a replica.
+// Electing is called in step mode before the script elects a replica.
 func (w *Watcher) Electing(r *model.Log, allowUnclean bool) {
-	if w.model.Settings.KafkaMode {
-		return
-	}
 	p := r.Partition
 	switch s, leader := w.of(p), p.Leader; {
 	case !r.Up:
