@@ -3,7 +3,6 @@ package story
 import (
 	"cmp"
 
-	"kaenlog/engine/internal/event"
 	"kaenlog/engine/kerr"
 )
 
@@ -92,9 +91,6 @@ func (w wording) sayError(e *entry, code kerr.Code) {
 		"{0} answers {1} with {2}: {3}.",
 		"{0} ตอบ {1} ว่า {2} เพราะ{3}",
 		e.from.title, e.to.title, e.err, w.Clause(why))
-	if e.from.role == event.CoordinatorRole && !w.Thai {
-		e.text = "The " + e.text
-	}
 }
 
 // sayLateAnswer describes the response to a request that its producer has given up.

@@ -63,3 +63,13 @@ func TestAnEventHasAShortLabelAndGivesItsReason(t *testing.T) {
 		}
 	}
 }
+
+func TestAnErrorOfTheCoordinatorBeginsWithOneArticle(t *testing.T) {
+	events, _ := finalState(t, "consumer k --group g; rebalance; freeze k; wait 1m; thaw k; poll")
+	refusal := events[slices.IndexFunc(events, func(e storytest.Event) bool {
+		return strings.Contains(e.Text, "UNKNOWN_MEMBER_ID")
+	})]
+	if !strings.HasPrefix(refusal.Text, "The coordinator answers consumer k") {
+		t.Errorf("got %q", refusal.Text)
+	}
+}
