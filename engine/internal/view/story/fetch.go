@@ -173,7 +173,7 @@ func (n *fetchNarrator) sayRecords(e *entry, copies []*recordCopy) {
 		e.text = n.words.say(
 			"{0} reads {1:record}, unaware that the {2} at offset {3} is a duplicate.",
 			"{0} อ่านได้ {1} record โดยไม่รู้ว่า {2} ที่ offset {3} เป็นตัวซ้ำ",
-			to, len(copies), copies[i].record.name, copies[i].Offset())
+			to, len(copies), n.words.withoutArticle(copies[i].record.name), copies[i].Offset())
 	case waited == nil:
 		e.text = n.words.say(
 			"{0} reads {1} from {2}{3}.",

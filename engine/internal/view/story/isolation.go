@@ -74,16 +74,17 @@ func (n *fetchNarrator) filter(response *entry, d delivery, isPoll bool) {
 	e.cause = response
 	e.partitions = response.partitions
 	e.records = recordsOf(d.dropped)
+	aborted := n.words.withoutArticle(n.located(d.dropped))
 	e.label = n.words.brief("drop {0}", "ทิ้ง {0}", e.records)
 	e.text = n.words.say(
 		"{0} drops the aborted {1}, so its application gets nothing.",
 		"{0} ทิ้ง {1} ซึ่ง abort ไปแล้ว application จึงไม่ได้อะไรเลย",
-		a.title, n.located(d.dropped))
+		a.title, aborted)
 	if d.kept != nil {
 		e.text = n.words.say(
 			"{0} drops the aborted {1}, and keeps only {2}.",
 			"{0} ทิ้ง {1} ซึ่ง abort ไปแล้ว เหลือแค่ {2}",
-			a.title, n.located(d.dropped), n.located(d.kept))
+			a.title, aborted, n.located(d.kept))
 	}
 	if !isPoll {
 		return

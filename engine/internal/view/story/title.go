@@ -33,8 +33,16 @@ func (w wording) brokersTitle(set replica.Set) title {
 
 // oldTitle names the run of an actor that a restart has replaced.
 func (w wording) oldTitle(current title) title {
-	bare := strings.TrimPrefix(string(current), "the ")
+	bare := w.withoutArticle(string(current))
 	return title(w.say("the old {0}", "{0} (ตัวเก่า)", bare))
+}
+
+// withoutArticle prepares a name, such as "the tombstone for k", for a template that has "the".
+func (w wording) withoutArticle(name string) string {
+	if w.Thai {
+		return name
+	}
+	return strings.TrimPrefix(name, "the ")
 }
 
 // say fills in a template, as narration.Language.Say does. An argument may also be a title, which
