@@ -15,36 +15,31 @@ import (
 	"kaenlog/engine/trace"
 )
 
-func started(t *testing.T, cfg sim.Config) *step.Cluster {
+// twoBrokers returns a running cluster whose follower never leaves the ISR.
+func twoBrokers(t *testing.T, observe func(event.Event)) *step.Cluster {
 	t.Helper()
-	c := step.New(cfg)
+	settings := meta.Settings{Replicas: 2, ReplicaLagTimeMaxMs: 1 << 40}
+	c := step.New(sim.Config{Settings: settings, Observe: observe})
 	if err := c.Start(); err != nil {
 		t.Fatal(err)
 	}
 	return c
 }
 
-func newProducer(c *step.Cluster, idempotent bool) *step.Producer {
-	return c.NewProducer("p", partition.AcksLeader, idempotent)
-}
-
-func send(t *testing.T, c *step.Cluster, p *step.Producer, acks int16, f sim.Faults) *sim.Batch {
+func sendOne(t *testing.T, c *step.Cluster, p *step.Producer) *sim.Batch {
 	t.Helper()
-	b, err := p.NextBatch(c.Leader().Partition, []batch.NewRecord{{Value: []byte("v")}})
-	r, sendErr := p.SendBatch(p.Adopt(b), acks, f)
-	if err = errors.Join(err, sendErr); err != nil {
+	queued := p.Queue([]batch.NewRecord{{Value: []byte("v")}}, c.Metadata().Topic(sim.Topic), nil)
+	sent, err := p.Dispatch(queued, step.Batching{}, sim.Faults{})
+	if err != nil {
 		t.Fatal(err)
 	}
-	return r
+	return sent[0]
 }
 
-// stalled has a follower that the tests cut off.
-var stalled = sim.Config{Settings: meta.Settings{Replicas: 2, ReplicaLagTimeMaxMs: 1 << 40}}
-
 func TestAWaitingRequestTimesOutAfter30Seconds(t *testing.T) {
-	c := started(t, stalled)
+	c := twoBrokers(t, nil)
 	c.Isolate(c.Nodes()[1], true)
-	r := send(t, c, newProducer(c, true), partition.AcksAll, sim.Faults{})
+	r := sendOne(t, c, c.NewProducer("p", partition.AcksAll, true))
 	if c.Wait(29_999); r.State != event.Pending || r.Response != nil {
 		t.Fatalf("before the deadline: %+v", r)
 	}
@@ -56,9 +51,9 @@ func TestAWaitingRequestTimesOutAfter30Seconds(t *testing.T) {
 }
 
 func TestACrashLosesAWaitingRequest(t *testing.T) {
-	c := started(t, stalled)
+	c := twoBrokers(t, nil)
 	c.Isolate(c.Nodes()[1], true)
-	r := send(t, c, newProducer(c, true), partition.AcksAll, sim.Faults{})
+	r := sendOne(t, c, c.NewProducer("p", partition.AcksAll, true))
 	if err := errors.Join(c.Leader().Crash(0), c.Leader().Start(), c.Rejoin(r.Node)); err != nil {
 		t.Fatal(err)
 	}
@@ -69,17 +64,17 @@ func TestACrashLosesAWaitingRequest(t *testing.T) {
 
 func TestAClientClosesItsConnectionToAFormerLeader(t *testing.T) {
 	var positions []int64
-	c := started(t, sim.Config{Settings: meta.Settings{Replicas: 2}, Observe: func(e event.Event) {
+	c := twoBrokers(t, func(e event.Event) {
 		if sent, ok := e.What.(trace.FrameSent); ok {
 			positions = append(positions, sent.Pos/sent.Size)
 		}
-	}})
-	producer := newProducer(c, false)
+	})
+	producer := c.NewProducer("p", partition.AcksLeader, false)
 	for _, id := range []int{0, 0, 1, 0} {
 		if err := c.Elect(c.Nodes()[id].Replicas()[0], false); err != nil {
 			t.Fatal(err)
 		}
-		send(t, c, producer, 1, sim.Faults{})
+		sendOne(t, c, producer)
 	}
 	if want := []int64{0, 1, 0, 0}; !slices.Equal(positions, want) {
 		t.Errorf("frames before each on its connection: %v, want %v", positions, want)

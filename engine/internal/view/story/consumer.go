@@ -166,7 +166,7 @@ func (n *consumerNarrator) skipped(a *actor) {
 	e.text = n.words.sayShared(e, report.Skips)
 }
 
-// processed describes a consumer's work, and of its SMS.
+// processed describes a consumer's work, and any SMS that it sends.
 func (n *consumerNarrator) processed(what event.Processed) {
 	if what.Count == 0 {
 		return

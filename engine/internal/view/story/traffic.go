@@ -138,9 +138,7 @@ func (n *trafficNarrator) flush() {
 	case unanswered > 0:
 		n.add(n.words.say("waiting", "รอ"), n.reporter.Sum(n.counts, unanswered))
 	default:
-		n.add(n.words.say(
-			"traffic",
-			"งานปกติ"), n.words.say(
+		n.add(n.words.say("traffic", "งานปกติ"), n.words.say(
 			"Brokers and clients bring each other up to date.",
 			"broker กับ client อัปเดตสถานะให้กันตามปกติ"))
 	}
