@@ -12,7 +12,11 @@ type look struct {
 }
 
 func lookOf(kind string) look {
-	return looks[slices.IndexFunc(looks, func(l look) bool { return l.kind == kind })]
+	i := slices.IndexFunc(looks, func(l look) bool { return l.kind == kind })
+	if i < 0 {
+		panic("story: looks.go has no row for the kind " + kind)
+	}
+	return looks[i]
 }
 
 var looks = []look{
