@@ -40,11 +40,17 @@ func TestAWaitingRequestTimesOutAfter30Seconds(t *testing.T) {
 	c := twoBrokers(t, nil)
 	c.Isolate(c.Nodes()[1], true)
 	r := sendOne(t, c, c.NewProducer("p", partition.AcksAll, true))
-	if c.Wait(29_999); r.State != event.Pending || r.Response != nil {
+	if err := c.Wait(29_999); err != nil {
+		t.Fatal(err)
+	}
+	if r.State != event.Pending || r.Response != nil {
 		t.Fatalf("before the deadline: %+v", r)
 	}
 	const year = 365 * 86_400_000
-	if c.Wait(year); r.Response == nil || r.Result.Code != kerr.RequestTimedOut ||
+	if err := c.Wait(year); err != nil {
+		t.Fatal(err)
+	}
+	if r.Response == nil || r.Result.Code != kerr.RequestTimedOut ||
 		c.NowMs() != 29_999+year {
 		t.Errorf("at %d: %+v", c.NowMs(), r)
 	}
@@ -57,7 +63,10 @@ func TestACrashLosesAWaitingRequest(t *testing.T) {
 	if err := errors.Join(c.Leader().Crash(0), c.Leader().Start(), c.Rejoin(r.Node)); err != nil {
 		t.Fatal(err)
 	}
-	if c.Wait(60_000); r.State != event.Lost || r.Response != nil {
+	if err := c.Wait(60_000); err != nil {
+		t.Fatal(err)
+	}
+	if r.State != event.Lost || r.Response != nil {
 		t.Errorf("%+v", r)
 	}
 }
