@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -49,6 +50,20 @@ func TestARowShowsItsRatiosAndItsGoal(t *testing.T) {
 	} {
 		if got := r.markdown(); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestQuartilesLieOnBothSidesOfTheMedian(t *testing.T) {
+	for want, each := range map[string][]float64{
+		"2×":               {2},
+		"1.2× (1–1.3)":     {1.4, 0.8, 1.2},
+		"2.5× (1.75–3.25)": {1, 2, 3, 4},
+		// A ratio is infinite in a round that cost the release nothing.
+		"2× (1.5–+Inf)": {1, 2, math.Inf(1)},
+	} {
+		if got := ratioText(each); got != want {
+			t.Errorf("%v: got %q, want %q", each, got, want)
 		}
 	}
 }

@@ -135,8 +135,16 @@ func number(v float64) string {
 	return fmt.Sprintf("%.3g", v)
 }
 
+// quantile interpolates between the two nearest values, so that the quartiles of only three rounds
+// still lie on both sides of the median.
 func quantile(values []float64, q float64) float64 {
-	return slices.Sorted(slices.Values(values))[int(math.Round(q*float64(len(values)-1)))]
+	sorted := slices.Sorted(slices.Values(values))
+	whole, fraction := math.Modf(q * float64(len(sorted)-1))
+	index := int(whole)
+	if fraction == 0 {
+		return sorted[index]
+	}
+	return (1-fraction)*sorted[index] + fraction*sorted[index+1]
 }
 
 // heading is how the first line of a part begins.
