@@ -12,10 +12,13 @@ import { record } from "../support/recordings.js";
 const SCRIPT = ["config replicas=3", "consumer kitchen", "send tea", "replicate", "poll", "process",
   "commit", "send rice --drop ack", "replicate", "crash A", "elect B"];
 
+const CRASH = { name: "power", label: "Crash", icon: "power", disabled: false, press() {} };
+
 function stageOf(recording) {
   const stage = new Stage(translator("en"), () => {});
   stage.load(recording);
-  return (time) => stage.view({ width: 762, height: 400, time });
+  return (time, fault = CRASH) =>
+    stage.view({ width: 762, height: 400, time, faults: () => [{ ...fault }] });
 }
 
 /** Lists the elements that render() must visit: those that are not the same at the same place. */
@@ -49,6 +52,16 @@ test("while a chip, a cell or a flag moves, no shape is drawn", async () => {
     }
   }
   for (const kind of ["produce", "append", "high-watermark"]) assert.ok(moving.has(kind), kind);
+});
+
+test("the fault buttons are redrawn when a fault changes within a moment", async () => {
+  const recording = await record(SCRIPT);
+  const at = stageOf(recording);
+  const end = recording.events.length;
+  const before = at(end);
+  const after = at(end, { ...CRASH, disabled: true });
+  const buttons = visited(after, before).filter(({ tag }) => tag === "button");
+  assert.deepEqual(buttons.map(({ props }) => props["aria-disabled"]), [true, true, true]);
 });
 
 test("a picture of reused parts equals one that is drawn afresh", async () => {

@@ -20,6 +20,17 @@ import { icon, label } from "./shapes.js";
 const ARROWS = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
 
 /**
+ * Returns a cache key for the faults of all actors. They can change within a moment: pausing in the
+ * past disables them, for example.
+ * @param {Moment} moment
+ * @param {NonNullable<Frame["faults"]>} faultsOf
+ */
+export function faultsKey({ layout, seats }, faultsOf) {
+  const actors = [...layout.cards.keys(), ...seats.keys()];
+  return JSON.stringify(actors.map((actor) => faultsOf(actor)));
+}
+
+/**
  * Draws each broker's faults. Where they are folded, one button opens them in a row.
  * @param {Translate} t
  * @param {Moment} moment

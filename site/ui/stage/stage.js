@@ -8,7 +8,7 @@ import { h } from "../dom.js";
 import { brokerView, clientView, coordinatorView, legendView } from "./actors.js";
 import { arrangeStory, needsExtras } from "./arrange/choose.js";
 import {
-  cellButtons, faultButtons, guessButtons, memberButtons, overviewButton, pageButtons,
+  cellButtons, faultButtons, faultsKey, guessButtons, memberButtons, overviewButton, pageButtons,
   partitionCaption, partitionMenu,
 } from "./buttons.js";
 import { Canvas, zoomFor } from "./canvas.js";
@@ -290,8 +290,10 @@ export class Stage extends Canvas {
         onSelect && cellButtons(t, moment, selected, onSelect),
         overview && overviewButton(t, moment, overview, (first) => look({ first })),
         pageButtons(t, moment, (first) => look({ first })))),
-      h("div", null, faults && faultButtons(t, moment, faults, { broker: this.unfolded, open })),
-      h("div", null, faults && memberButtons(moment, faults)),
+      this.keep("faults", [moment, this.unfolded, faults && faultsKey(moment, faults)], () => [
+        h("div", null, faults && faultButtons(t, moment, faults, { broker: this.unfolded, open })),
+        h("div", null, faults && memberButtons(moment, faults)),
+      ]),
       h("div", null, guess && choose && guessButtons(t, moment, guess, choose)),
     ];
   }
