@@ -42,7 +42,21 @@ var meantKafkaLines = map[string]string{
 
 	"load --rate": "load N/s", "load --throughput": "load N/s", "load off": "load 0",
 	"load stop": "load 0", "stop load": "load 0", "stop controller": "crash controller",
-	"heal controller": "heal",
+	"heal controller": "heal", "slow off": "heal",
+
+	"topic --alter":          "topic NAME SETTING=VALUE",
+	"topic --add-config":     "topic NAME SETTING=VALUE",
+	"consumer --poison":      "--fail-on VALUE",
+	"consumer --dead-letter": "--on-error dead-letter",
+	"consumer --dlq":         "--on-error dead-letter",
+	"consumer --skip":        "--on-error skip",
+	"reset --to-earliest":    "reset GROUP earliest",
+	"reset --to-latest":      "reset GROUP latest",
+	"reset --to-offset":      "reset GROUP OFFSET",
+	"reset --shift-by":       "reset GROUP OFFSET",
+	"reset --group":          "reset GROUP earliest|latest|OFFSET",
+	"reset --execute":        "reset GROUP earliest|latest|OFFSET",
+	"seek --group":           "reset GROUP earliest|latest|OFFSET",
 }
 
 var (

@@ -1,7 +1,9 @@
 package syntax
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -40,7 +42,26 @@ var (
 	}
 )
 
-var rateArg = param{name: "N/s", kind: kindRate}
+var (
+	errNeedsFailOn = message{"--on-error needs a record that fails: add --fail-on VALUE",
+		"--on-error ต้องมี record ที่ process ไม่ผ่าน ให้เพิ่ม --fail-on VALUE"}
+	errFailOnTwice = message{"a consumer fails on one value: remove one --fail-on",
+		"consumer หนึ่งตัวใส่ --fail-on ได้ค่าเดียว ให้ลบออกหนึ่งอัน"}
+	orList       = message{", or several of them with commas", " หรือใส่หลายค่าโดยคั่นด้วย ,"}
+	orSlowClient = message{"; to slow a consumer down, write rate NAME N/s",
+		" ถ้าจะให้ consumer ช้าลง ให้เขียน rate NAME N/s"}
+)
+
+var (
+	rateArg       = param{name: "N/s", kind: kindRate}
+	failOnOption  = param{name: "--fail-on", kind: kindValue, hint: "VALUE", mode: kafkaMode}
+	onErrorOption = param{
+		name: "--on-error",
+		kind: kindChoice,
+		hint: "retry|skip|dead-letter",
+		mode: kafkaMode,
+	}
+)
 
 func readRate(text string) (int64, string, bool) {
 	number, hasUnit := strings.CutSuffix(option.Fold(text), "/s")
@@ -176,7 +197,7 @@ func checkConsumer(p *Parser, c *Command) *Error {
 		(c.Has("--auto-commit") || c.Get("enable.auto.commit").N == 1) {
 		return p.fail(v.Column, errContradicts, v.name, "enable.auto.commit=true")
 	}
-	if err := checkClient(p, c); err != nil {
+	if err := cmp.Or(checkFailOn(p, c), checkClient(p, c)); err != nil {
 		return err
 	}
 	if name := c.Get("NAME").Text; len(name) == 1 && !strings.Contains(p.letters, name) {
@@ -185,12 +206,33 @@ func checkConsumer(p *Parser, c *Command) *Error {
 	return nil
 }
 
-// checkKill reads the name as a broker's, unless a consumer has it.
+func checkFailOn(p *Parser, c *Command) *Error {
+	failOn := c.Get(failOnOption.name)
+	onError := c.Get(onErrorOption.name)
+	if onError.Given() && !failOn.Given() {
+		return p.fail(onError.Column, errNeedsFailOn)
+	}
+	for _, v := range c.Values {
+		if v.name == failOnOption.name && v.Text != failOn.Text {
+			return p.fail(failOn.Column, errFailOnTwice)
+		}
+	}
+	return nil
+}
+
+// checkKill reads the name as a broker's, unless a consumer has it, or a producer has it and the
+// cluster has no such broker.
 func checkKill(p *Parser, c *Command) *Error {
 	name := c.Get("NAME")
-	if v, ok := brokerArg.read(word{{text: name.Text, column: name.Column}}); ok &&
-		!strings.Contains(p.letters, name.Text) {
-		c.Values[0], c.Echo[1] = v, v.Text
+	broker, ok := brokerArg.read(word{{text: name.Text, column: name.Column}})
+	if !ok || strings.Contains(p.letters, name.Text) {
+		return nil
+	}
+	config := Command{Values: p.configs}
+	isInCluster := broker.N < config.Number("replicas", 1)
+	if isInCluster || !slices.Contains(p.namesOf("producer"), name.Text) {
+		c.Values[0] = broker
+		c.Echo[1] = broker.Text
 	}
 	return nil
 }

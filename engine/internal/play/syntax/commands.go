@@ -2,6 +2,7 @@ package syntax
 
 import (
 	"math"
+	"strings"
 
 	"kaenlog/engine/internal/event"
 )
@@ -11,15 +12,15 @@ import (
 type spec struct {
 	name     string
 	args     []param // by position
-	words    string  // what the first argument may be instead of a number, separated by bars
+	words    string  // what the last argument may be instead of a number, separated by bars
 	records  bool    // its arguments are records
 	settings []param // its arguments are NAME=VALUE
 	options  []param
 	summary  message
 	mode     Mode // if only one has it
 
-	// samples are the lines for which a story reports whether they could run next. {broker} and
-	// {consumer} stand for each actor of that kind, and for none.
+	// samples are the lines for which a story reports whether they could run next. {broker},
+	// {consumer}, {producer} and {group} stand for each actor of that kind, and for none.
 	samples []string
 
 	isReadOnly   bool // it changes nothing, so every lesson allows it
@@ -50,6 +51,14 @@ var (
 	optionalBroker = []param{{name: "BROKER", kind: kindChoice, hint: BrokerNames, optional: true}}
 	optionalCount  = []param{{name: "N", kind: kindInt, min: 1, optional: true}}
 )
+
+// wordsFor returns the words that the argument at an index may be instead of its usual value.
+func (s *spec) wordsFor(index int) []string {
+	if s.words == "" || index != len(s.args)-1 {
+		return nil
+	}
+	return strings.Split(s.words, "|")
+}
 
 // onLog returns a command's own options, followed by those that choose its log.
 func onLog(own ...param) []param { return append(own, logOptions...) }
@@ -153,7 +162,8 @@ var specs = []spec{
 		options: []param{topicOption, groupOption, {name: "--auto-commit"},
 			{name: "--instance", kind: kindName, hint: "ID"}, isolationOption,
 			{name: "--rate", kind: kindRate, hint: "N/s", mode: kafkaMode},
-			{name: "--commit", kind: kindChoice, hint: "before|after", mode: kafkaMode}},
+			{name: "--commit", kind: kindChoice, hint: "before|after", mode: kafkaMode},
+			failOnOption, onErrorOption},
 		summary: message{"start or restart a consumer at its committed offset, or a member of a group",
 			"เริ่มหรือ restart consumer จาก offset ที่ commit ไว้ ใส่ --group เพื่อเข้า group"},
 		samples:      []string{"consumer reader"},
@@ -267,9 +277,24 @@ var specs = []spec{
 	{
 		name: "kill", mode: kafkaMode, check: checkKill,
 		args: []param{{name: "NAME", kind: kindName, hint: "process", optional: true}},
-		summary: message{"Kafka mode: end a broker's or a consumer's process at once",
-			"Kafka mode: จบ process ของ broker หรือ consumer ทันที"},
+		summary: message{"Kafka mode: end a broker, a consumer or a producer at once",
+			"Kafka mode: จบ process ของ broker, consumer หรือ producer ทันที"},
 		samples: []string{"kill {broker}", "kill {consumer}"},
+	},
+	{
+		name: "slow", mode: kafkaMode,
+		args: []param{brokerArg, {name: "DURATION", kind: kindDuration}},
+		summary: message{"Kafka mode: delay each fetch of a follower, until heal",
+			"Kafka mode: ทำให้ทุก fetch ของ follower ช้าลง จนกว่าจะ heal"},
+		samples: []string{"slow {broker} 5s"},
+	},
+	{
+		name: "reset", mode: kafkaMode, words: "earliest|latest",
+		args:    []param{{name: "GROUP", kind: kindName, hint: "group"}, {name: "OFFSET", kind: kindInt}},
+		options: onLog(),
+		summary: message{"Kafka mode: set the committed offsets of a group without members",
+			"Kafka mode: ตั้ง committed offset ใหม่ให้ group ที่ไม่มี member"},
+		samples: []string{"reset {group} earliest"},
 	},
 	{
 		name: "crash", check: checkMachine, args: optionalBroker, words: Controller,

@@ -53,6 +53,7 @@ var expectations = []param{
 	{name: "reordered", kind: kindValues, mode: kafkaMode},
 	{name: "skipped", kind: kindValues, mode: kafkaMode},
 	{name: "slowest-ack", kind: kindDuration, mode: kafkaMode},
+	{name: "coordinator", kind: kindChoice, hint: BrokerNames + "|none", mode: kafkaMode},
 }
 
 // The expectations that --on, --group and --from apply to.

@@ -107,8 +107,9 @@ func (n Names) candidates(m Mode, before []string, last string) (all []string) {
 			return n.choices(p, name+"=")
 		}
 	}
-	if len(before) == 1 && c.args != nil {
-		all = append(n.choices(&c.args[0], ""), strings.Fields(strings.ReplaceAll(c.words, "|", " "))...)
+	next := len(before) - 1
+	if next < len(c.args) {
+		all = append(n.choices(&c.args[next], ""), c.wordsFor(next)...)
 		if c.settings != nil {
 			return all
 		}
@@ -136,5 +137,5 @@ func (n Names) choices(p *param, prefix string) (all []string) {
 
 // Names returns the names that a script has given so far to what a command starts, such as all its
 // producers for "producer". The groups are under "group", and there is "transactional id".
-// The brokers and the consumers are under "process".
+// The brokers, the consumers and the producers are under "process".
 type Names func(command string) []string

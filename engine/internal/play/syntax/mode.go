@@ -18,8 +18,11 @@ const (
 
 func (m Mode) has(only Mode) bool { return m == anyMode || only == anyMode || m == only }
 
-// NeedsKafkaMode reports whether only Kafka mode has the parameter.
-func (v Value) NeedsKafkaMode() bool { return v.mode == kafkaMode }
+// NeedsKafkaMode reports whether only Kafka mode has the parameter, or this value for it.
+func (v Value) NeedsKafkaMode() bool {
+	hasSeveralChoices := v.spec().IsList && strings.Contains(v.Text, ",")
+	return v.mode == kafkaMode || hasSeveralChoices
+}
 
 // in returns the command without what the mode lacks.
 func (s spec) in(m Mode) *spec {
@@ -124,6 +127,8 @@ func (p *Parser) checkMode(c *Command, values []Value) *Error {
 			return p.otherMode(v.Column, c.name+" "+v.Text, c.name)
 		case !p.mode.has(v.mode):
 			return p.otherMode(v.Column, v.label(), v.Subject())
+		case p.mode == stepMode && v.NeedsKafkaMode():
+			return p.otherMode(v.Column, v.label()+"="+v.Text, "")
 		}
 	}
 	return nil
@@ -197,6 +202,10 @@ var instead = map[string]message{
 var kafkaSummaries = map[string]message{
 	"send": {"hand records to the producer; a record is KEY=VALUE, or VALUE alone",
 		"ส่ง record ให้ producer เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},
+	"topic": {"create a topic, change its settings, or add partitions with partitions=N",
+		"สร้าง topic แก้ setting ของ topic หรือเพิ่ม partition ด้วย partitions=N"},
+	"heal": {"end a broker's isolation and slowness; by default of all",
+		"ยกเลิก isolate และ slow ของ broker ถ้าไม่ระบุคือทุกตัว"},
 	"wait": {"let everybody act, for example for 500ms, 30s or 1h",
 		"ปล่อยให้ทุกตัวทำงานเองตามเวลาที่ระบุ เช่น 500ms, 30s หรือ 1h"},
 	"elect": {"ask the controller for a preferred or an unclean election",

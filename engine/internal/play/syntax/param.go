@@ -38,6 +38,7 @@ const (
 	kindMarkers
 	kindBrokers
 	kindKey
+	kindValue // of one record
 	kindRate
 	kindFault
 )
@@ -56,6 +57,8 @@ var (
 	useNames   = message{"a list such as ann,bob", "รายการ เช่น ann,bob"}
 	useMarkers = message{"a list such as abort,commit", "รายการ เช่น abort,commit"}
 	useKey     = message{"a key, without a value", "key อย่างเดียว ไม่ต้องมี value"}
+	useValue   = message{`one record's value without its key, such as tea, "a,b" or null`,
+		`value ของ record เดียวโดยไม่ต้องมี key เช่น tea, "a,b" หรือ null`}
 	useOffsets = message{"a list such as 0,1,2", "รายการ เช่น 0,1,2"}
 )
 
@@ -117,6 +120,12 @@ func (p *param) read(w word) (v Value, ok bool) {
 	case kindKey:
 		_, value := w.cut('=')
 		v.Data, v.Text, ok = w.data(), Quote(w.data()), w.data() != nil && value == nil
+	case kindValue:
+		_, afterEquals := w.cut('=')
+		_, afterComma := w.cut(',')
+		ok = afterEquals == nil && afterComma == nil
+		v.Data = w.data()
+		v.Text = Quote(v.Data)
 	default:
 		var read option.Value
 		read, ok = p.spec().Read(text)
@@ -199,6 +208,8 @@ func (p *param) usage(l language) string {
 		return l.say(useBrokers)
 	case kindKey:
 		return l.say(useKey)
+	case kindValue:
+		return l.say(useValue)
 	case kindRate:
 		return l.say(useRate)
 	}

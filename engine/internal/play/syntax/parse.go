@@ -218,7 +218,8 @@ var (
 	exactOptions = []string{"--topic", "--partition", "--json", "--group", "--instance",
 		"--auto-commit"}
 	twoDashOptions = []string{"--delay", "--transactional", "--id", "--isolation", "--to", "--sms",
-		"--any-order", "--keys", "--rate", "--commit", "--blank", "--controller", "--preferred"}
+		"--any-order", "--keys", "--rate", "--commit", "--blank", "--controller", "--preferred",
+		"--fail-on", "--on-error"}
 )
 
 // option reads an option and its value, and returns the words after them.
@@ -285,7 +286,7 @@ func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 	if !ok && c.name == "expect" {
 		v, ok = param.readExpected(w)
 	}
-	hasWords := c.words != "" && param == &c.args[0]
+	hasWords := c.words != "" && param == &c.args[len(c.args)-1]
 	if hasWords {
 		if _, text, isWord := option.Choice(w.text(), c.words); isWord {
 			v.Text, ok = text, true
@@ -307,7 +308,12 @@ func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 		} else if hasWords {
 			usage = p.or(usage + "|" + c.words)
 		}
-		if param.name == "BROKER" && p.mode == kafkaMode {
+		if param.spec().IsList && p.mode == kafkaMode {
+			usage += p.say(orList)
+		}
+		if param.name == "BROKER" && c.name == "slow" {
+			usage += p.say(orSlowClient)
+		} else if param.name == "BROKER" && p.mode == kafkaMode {
 			usage += p.say(orOtherProcess)
 		} else if param.name == "BROKER" && p.hasGroup {
 			usage += p.say(orMember)

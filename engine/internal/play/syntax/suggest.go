@@ -18,7 +18,7 @@ var synonyms = map[string]string{
 	"pause": "freeze", "resume": "thaw", "unfreeze": "thaw", "rewind": "seek", "replay": "seek",
 	"group": "consumer NAME --group G", "transaction": "txn", "begin": "txn begin",
 	"abort": "txn abort", "rollback": "txn abort", "describe": "show", "status": "show",
-	"unplug": "crash", "disconnect": "isolate", "run": "wait",
+	"unplug": "crash", "disconnect": "isolate", "run": "wait", "reset": "seek",
 
 	"--partitions":       "topic NAME partitions=N",
 	"--isolation-level":  "--isolation read_committed",
@@ -120,7 +120,8 @@ func (p *Parser) synonym(key string) string {
 }
 
 var kafkaSynonyms = map[string]string{"retry": "wait", "consume": "consumer", "clean": "wait 5m",
-	"join": "consumer NAME --group G", "failover": "stop", "shutdown": "stop", "speed": "rate"}
+	"join": "consumer NAME --group G", "failover": "stop", "shutdown": "stop", "speed": "rate",
+	"throttle": "slow", "delay": "slow", "reset-offsets": "reset", "alter": "topic NAME SETTING=VALUE"}
 
 // minForeignLines is how many lines must be like no command before a text counts as no script.
 const minForeignLines = 3

@@ -86,7 +86,7 @@ type Value struct {
 	Column int
 	N      int64  // a number, a duration in ms, the index of a choice, or 1 for on
 	Text   string // the canonical spelling
-	Data   []byte // of a key
+	Data   []byte // of a record's key or value
 }
 
 // Given reports whether the line has this value.

@@ -26,10 +26,7 @@ func (n Names) Uses(records []string) (all []string) {
 			lines = followedBy(lines, records)
 		}
 		for j := range s.args {
-			values := n.usual(&s.args[j])
-			if j == 0 && s.words != "" {
-				values = append(values, strings.Split(s.words, "|")...)
-			}
+			values := append(n.usual(&s.args[j]), s.wordsFor(j)...)
 			if longer := followedBy(lines, values); s.args[j].optional {
 				lines = append(lines, longer...)
 			} else {

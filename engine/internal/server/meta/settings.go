@@ -53,6 +53,7 @@ type Settings struct {
 	BrokerSessionMs, BrokerHeartbeatMs int64
 	ELRVersion                         int64 // eligible.leader.replicas.version
 	AutoLeaderRebalance                bool
+	OffsetsReplicas                    int64 // of the groups' log; zero keeps it outside the brokers
 
 	// A topic may override these.
 	UncleanElection                bool
@@ -74,7 +75,7 @@ type Settings struct {
 type ConsumerSettings struct {
 	ResetToLatest                       bool // auto.offset.reset
 	SessionTimeoutMs, MaxPollIntervalMs int64
-	Assignor                            string // partition.assignment.strategy
+	Assignor                            string // partition.assignment.strategy; may be a list
 }
 
 // AutoCreate says which requests create a topic that does not exist.

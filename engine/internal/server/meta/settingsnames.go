@@ -83,6 +83,7 @@ func (r *row) key(d Driver, name string) (Key, bool) {
 	k := Key{Spec: r.spec(), Setting: r.name, KafkaNames: strings.Fields(r.kafka), Default: u.preset,
 		About: r.about, Topic: r.topic, row: r}
 	k.Name, k.Max = name, cmp.Or(u.max, k.Max)
+	k.IsList = d == KafkaScenario && r.name == assignmentStrategy
 	if strings.HasSuffix(name, ".minutes") {
 		k.Unit = option.Minute
 	} else if strings.HasSuffix(name, ".hours") {

@@ -219,9 +219,13 @@ var table = []row{
 		kind: option.KindSize, min: 1, max: math.MaxInt32, serve: &use{preset: "4096"},
 		field: func(s *Settings) *int64 { return &s.Groups.MaxOffsetMetadataBytes }},
 	{name: offsetsRetention, about: "when an empty, unused group loses its offsets",
-		kind: option.KindTime, min: 1, max: math.MaxInt32 * option.Minute, serve: &use{preset: "never"},
+		kind: option.KindTime, min: 1, max: math.MaxInt32 * option.Minute,
+		serve: &use{preset: "never"}, kafkaMode: &use{preset: "never"},
 		field: func(s *Settings) *int64 { return &s.Groups.OffsetsRetentionMs },
 		read:  (*Settings).offsetsRetentionMinutes},
+	{name: "offsets.topic.replication.factor", about: "how many brokers keep the groups' log",
+		min: 1, max: MaxScenarioBrokers, kafkaMode: &use{preset: "outside the brokers"},
+		field: func(s *Settings) *int64 { return &s.OffsetsReplicas }},
 	{name: "max.groups", about: "the most consumer groups",
 		min: 1, max: math.MaxInt32, serve: &use{preset: "10000"},
 		field: func(s *Settings) *int64 { return &s.Groups.MaxGroups }},
@@ -256,7 +260,7 @@ var table = []row{
 		scenario: &use{preset: "earliest"}, kafkaMode: &use{preset: "latest"},
 		read:  (*Settings).offsetReset,
 		write: func(s *Settings, v option.Value) { s.Consumers.ResetToLatest = v.N == 1 }},
-	{name: "partition.assignment.strategy", about: "how a group's leader shares out the partitions",
+	{name: assignmentStrategy, about: "how a group's leader shares out the partitions",
 		kind: option.KindChoice, choices: "range|roundrobin|cooperative-sticky",
 		scenario: &use{preset: "range"},
 		read:     func(s *Settings) string { return s.Consumers.Assignor },
@@ -301,6 +305,10 @@ func (s *Settings) dirtyRatio() string {
 	}
 	return strconv.FormatFloat(s.Compaction.MinDirtyRatio, 'g', -1, 64)
 }
+
+// assignmentStrategy is the only setting that takes one choice in step mode, and a list in Kafka
+// mode.
+const assignmentStrategy = "partition.assignment.strategy"
 
 // offsetsRetention is the only setting whose own name has a unit other than milliseconds.
 const offsetsRetention = "offsets.retention.minutes"

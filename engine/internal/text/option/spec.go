@@ -36,6 +36,7 @@ type Spec struct {
 	Min, Max int64  // in bytes or milliseconds, whatever the Unit
 	Choices  string // for KindChoice: "text|json"; for KindSwitch, the spellings to suggest
 	Unit     int64  // for KindTime: the milliseconds in a bare 1; zero is 1
+	IsList   bool   // for KindChoice: it also takes several choices, separated by commas
 }
 
 // Value is what a Spec reads.
@@ -77,6 +78,10 @@ func (s Spec) read(text string) (v Value, why problem) {
 		}
 		v.Text = OnOff(on)
 	case KindChoice:
+		if s.IsList {
+			v.Text, ok = choiceList(text, s.Choices)
+			break
+		}
 		var i int
 		if strings.Contains(s.Choices, ",") {
 			text = distinct(text)
@@ -126,6 +131,21 @@ func (s Spec) spell(n int64, text string) string {
 		return itoa(n / unit)
 	}
 	return itoa(n)
+}
+
+// choiceList returns the canonical spelling of a list of choices, in its order and without repeats.
+func choiceList(list, choices string) (string, bool) {
+	var items []string
+	for typed := range strings.SplitSeq(list, ",") {
+		_, item, ok := Choice(typed, choices)
+		if !ok {
+			return "", false
+		}
+		if !slices.Contains(items, item) {
+			items = append(items, item)
+		}
+	}
+	return strings.Join(items, ","), true
 }
 
 // distinct removes the spaces and the repeated items from a list.
