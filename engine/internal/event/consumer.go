@@ -102,6 +102,10 @@ type LoopSettings struct {
 
 	Rate          int64 // see RateScale and AtOnce
 	CommitsBefore bool  // without auto-commit: ahead of each poll's work, instead of after it
+
+	// Unless OnError is empty, processing a record with the value FailOn throws.
+	FailOn  string
+	OnError ErrorPolicy
 }
 
 // The events of a consumer's loop, which only Kafka mode has.

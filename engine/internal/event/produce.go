@@ -17,6 +17,7 @@ type (
 		Idempotent      bool
 		TransactionalID string
 		Settings        meta.ProducerSettings // only in Kafka mode
+		Owner           Consumer              // whose dead letters it sends, if any
 	}
 
 	// ProducerState is what a producer believes, after each change.

@@ -45,4 +45,5 @@ const (
 	WaitedTooLong             // a new member, for its first generation
 	Requested                 // by DeleteGroups
 	Idle                      // the group has been empty and unused for too long
+	NotReplicated             // the leader's assignment has not reached the log's replicas in time
 )
