@@ -79,6 +79,7 @@ var wordings = map[string]wording{
 		"record ที่ลำดับสลับใน log "},
 	"skipped": {"The group has skipped {0}, but should have skipped {1}.",
 		"record ที่ group ข้ามไปโดยไม่ได้ process "},
+	"coordinator": {"The coordinator is broker {0}, but should be {1}.", "coordinator "},
 	"slowest-ack": {"The slowest ack took {0}, but should take {1}.", "เวลารอ ack ที่นานที่สุด "},
 }
 
@@ -102,8 +103,8 @@ func wordingOf(m miss) wording {
 			w.thSubject = "broker ใน " + w.thSubject
 		}
 		w.thSubject = "จำนวน " + w.thSubject
-	case name == "leader" && m.got == "none":
-		w.en = "There is no leader, but it should be broker {1}."
+	case (name == "leader" || name == "coordinator") && m.got == "none":
+		w.en = "There is no " + name + ", but it should be broker {1}."
 	}
 	return w
 }

@@ -28,6 +28,11 @@ type query struct {
 	operations int64 // the batches that it has looked at
 }
 
+var errOutsideCoordinator = message{
+	"the coordinator is outside the brokers, unless config sets offsets.topic.replication.factor",
+	"coordinator อยู่นอก broker เพราะ config ไม่ได้ตั้ง offsets.topic.replication.factor",
+}
+
 // values adds those of some records to the list, up to the limit, and returns the list.
 func (q *query) values(all []*model.Record) string {
 	for ; len(all) > 0 && q.list.Len() <= q.limit; all = all[1:] {
@@ -85,6 +90,11 @@ func (q *query) answer() (text string, why unknown, err error) {
 		text = q.values(q.model.SMS)
 	case "leader":
 		text = p.LeaderName()
+	case "coordinator":
+		text = q.model.CoordinatorName()
+		if !q.model.HostsGroups() {
+			why.awaits = errOutsideCoordinator
+		}
 	case "leader-epoch":
 		text = itoa(int64(p.Epoch))
 	case "isr":

@@ -16,8 +16,12 @@ type Consumer struct {
 	Polled []Read // not processed yet, oldest first
 	Done   []Work // by the last event.Processed
 
+	// Released has what the last event.ProcessingFailed took out of Polled, the failed record first.
+	Released []Read
+
 	// At its last restart or exit: what was Polled, and those of them that the group will never
-	// process, since it has committed past them and no other member has them.
+	// process, since it has committed past them and no other member has them. Each
+	// event.OffsetsStored sets Skipped anew, because a commit can outlast the run that has sent it.
 	Dropped, Skipped    []Read
 	SkippedByAutoCommit bool // the run that ended had auto-commit, which the latest run may not
 }
@@ -30,6 +34,12 @@ type Run struct {
 	Topics           []*Topic // the one that it started with, then those that it has named
 	Positions        map[*Partition]int64
 
+	// If groups live on the brokers.
+	Coordinator      *Broker // that it has found, or nil
+	LacksCoordinator bool    // it has lost its coordinator, or searched for one in vain
+
+	stuck      map[*Partition]Stuck
+	dropped    []Read // at its end, and not skipped so far
 	subscribed []*Partition
 	memberID   string // the last that the coordinator has given it
 	waits      bool   // for the response to a JoinGroup or a SyncGroup
@@ -70,6 +80,8 @@ type History struct {
 	Times  int
 	By     *Consumer
 	Offset int64
+
+	IsDeadLettered bool
 }
 
 // Consumer returns the one of that name or, for "", the one that has started last. It may be nil.
@@ -113,7 +125,7 @@ func (r *Run) Placed() []*Partition {
 }
 
 func (m *Model) startConsumer(e event.ConsumerStarted) {
-	c, g := m.consumers[e.Name], m.groups[e.Group]
+	c, g := m.consumers[e.Name], m.ensureGroup(e.Group)
 	if c == nil {
 		c = &Consumer{}
 		m.Consumers = append(m.Consumers, c)
@@ -121,12 +133,13 @@ func (m *Model) startConsumer(e event.ConsumerStarted) {
 		c.dropPolled()
 		c.Group.Consumers = slices.DeleteFunc(c.Group.Consumers, func(o *Consumer) bool { return o == c })
 	}
-	if g == nil {
-		g = newGroup(e.Group)
-		m.groups[e.Group] = g
+	c.Run = &Run{
+		ConsumerStarted: e,
+		Membership:      event.Membership{Generation: -1},
+		Group:           g,
+		Positions:       map[*Partition]int64{},
+		stuck:           map[*Partition]Stuck{},
 	}
-	c.Run = &Run{ConsumerStarted: e, Membership: event.Membership{Generation: -1}, Group: g,
-		Positions: map[*Partition]int64{}}
 	m.consumers[e.Name], m.consumers[""] = c, c
 	m.runs, g.Consumers = append(m.runs, c.Run), append(g.Consumers, c)
 	if c.subscribe(m.Topic(e.Topic)); e.IsMember {
@@ -197,6 +210,7 @@ func (m *Model) processed(e event.Processed) {
 		}
 		g.histories[r.Record] = history
 		g.seen.add(r)
+		delete(c.stuck, r.Record.Batch.Partition)
 		g.advanceFinished(r.Record.Batch.Partition)
 		g.reach(r.Record.Batch.Partition, r.Offset+1)
 		g.work[r.Record.Batch.Partition]++
@@ -221,21 +235,37 @@ func (m *Model) exited(c event.Consumer) {
 
 // dropPolled empties the consumer's memory.
 func (c *Consumer) dropPolled() {
-	if c.Dropped, c.Skipped, c.Polled = c.Polled, nil, nil; len(c.Dropped) == 0 {
+	c.Dropped = c.Polled
+	c.Polled = nil
+	c.Skipped = nil
+	if len(c.Dropped) > 0 {
+		c.dropped = c.Dropped
+		c.settleDropped(c.Run)
+	}
+}
+
+// settleDropped finds the records that a run has dropped, and that its group has committed past.
+func (c *Consumer) settleDropped(run *Run) {
+	dropped := run.dropped
+	run.dropped = nil
+	c.Skipped = nil
+	if len(dropped) == 0 {
 		return
 	}
-	g, held := c.Group, newReadSet()
+	g, held := run.Group, newReadSet()
 	for _, other := range g.Consumers {
 		for _, r := range other.Polled {
 			held.add(r)
 		}
 	}
-	for _, r := range c.Dropped {
+	for _, r := range dropped {
 		if r.Offset < g.Committed(r.Record.Batch.Partition) && !g.seen.has(r) && !held.has(r) {
 			c.Skipped = append(c.Skipped, r)
+		} else {
+			run.dropped = append(run.dropped, r)
 		}
 	}
-	c.SkippedByAutoCommit = c.AutoCommit
+	c.SkippedByAutoCommit = run.AutoCommit
 	c.Lost += int64(len(c.Skipped))
 	g.Lost += int64(len(c.Skipped))
 }

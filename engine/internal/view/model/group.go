@@ -1,6 +1,7 @@
 package model
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -22,12 +23,16 @@ type Group struct {
 	Listed     []Listing       // oldest first
 	Owners     map[string]*Run // by partition, in the last assignment
 
+	// Forgotten has the commits from before they last expired, or a new coordinator loaded its own.
+	Forgotten map[*Partition]int64
+
 	commits   map[*Partition]int64
 	progress  map[*Partition]progress
 	work      map[*Partition]int64 // how often it has processed a record
 	seen      readSet              // processed at least once
 	histories map[*Record]History
 	finished  map[*Partition]int // it has processed the first so many of Partition.written
+	starts    map[*Topic][]int64 // by partition: see begin
 }
 
 // Listing is a member's entry at the coordinator.
@@ -41,13 +46,34 @@ type Listing struct {
 func (l Listing) IsStale() bool { return l.ID != l.Member.memberID }
 
 func newGroup(name string) *Group {
-	return &Group{Name: name, State: group.Dead, commits: map[*Partition]int64{},
-		seen: newReadSet(), histories: map[*Record]History{}, progress: map[*Partition]progress{},
-		work: map[*Partition]int64{}, finished: map[*Partition]int{}}
+	return &Group{
+		Name:      name,
+		State:     group.Dead,
+		commits:   map[*Partition]int64{},
+		seen:      newReadSet(),
+		histories: map[*Record]History{},
+		progress:  map[*Partition]progress{},
+		work:      map[*Partition]int64{},
+		finished:  map[*Partition]int{},
+		starts:    map[*Topic][]int64{},
+	}
 }
 
 // Group returns the one of that name, or nil.
 func (m *Model) Group(name string) *Group { return m.groups[name] }
+
+// AllGroups returns the groups by name, including those that have never had a member.
+func (m *Model) AllGroups() []*Group {
+	byName := func(a, b *Group) int { return strings.Compare(a.Name, b.Name) }
+	return slices.SortedFunc(maps.Values(m.groups), byName)
+}
+
+func (m *Model) ensureGroup(name string) *Group {
+	if m.groups[name] == nil {
+		m.groups[name] = newGroup(name)
+	}
+	return m.groups[name]
+}
 
 // Committed returns the group's offset in a partition, or -1.
 func (g *Group) Committed(p *Partition) int64 {
@@ -159,6 +185,9 @@ func (m *Model) groupChanged(e event.GroupChanged) {
 		}
 	case group.Assigned:
 		g.assign(e.Group.Members)
+	case group.GroupDeleted:
+		g.forget()
+		return
 	}
 	g.State, g.Generation, g.Leader = e.Group.State, e.Group.Generation, m.Run(e.Group.Leader)
 }
@@ -175,8 +204,15 @@ func (g *Group) assign(plan []event.Share) {
 }
 
 func (m *Model) reload(e event.CoordinatorRestarted) {
-	for _, loaded := range e.Groups {
-		g := m.Group(loaded.Name)
+	m.loadGroups(e.Groups)
+	for _, t := range e.Transactions {
+		m.setTransaction(t)
+	}
+}
+
+func (m *Model) loadGroups(all []event.Group) {
+	for _, loaded := range all {
+		g := m.ensureGroup(loaded.Name)
 		for _, l := range g.Listed {
 			l.Member.waits = false
 		}
@@ -187,20 +223,17 @@ func (m *Model) reload(e event.CoordinatorRestarted) {
 		}
 		g.assign(loaded.Members)
 	}
-	for _, t := range e.Transactions {
-		m.setTransaction(t)
-	}
 }
 
 // progress is how far a group has come in a partition, whatever it has committed.
 type progress struct{ first, before, reached int64 }
 
 func (g *Group) reach(p *Partition, offset int64) {
-	first, before := offset, offset
-	if was, ok := g.progress[p]; ok {
-		first, before = min(was.first, offset), was.reached
+	was, hasStarted := g.progress[p]
+	if !hasStarted {
+		was = progress{first: offset, reached: g.dueFrom(p, offset)}
 	}
-	g.progress[p] = progress{first, before, offset}
+	g.progress[p] = progress{first: min(was.first, offset), before: was.reached, reached: offset}
 }
 
 // Leap returns how far the position that has just been set is ahead of the group's work.

@@ -26,6 +26,7 @@ type Model struct {
 
 	// In Kafka mode.
 	ControllerDown bool
+	OffsetsLog     OffsetsLog
 	Sends          Sends // of all producers
 	LastFailed     *Record
 	HasHadLoad     bool
@@ -34,6 +35,7 @@ type Model struct {
 	copyEnd        CopyEnd // what the current event does to the copies that it ends
 	skipped        skippedCount
 	ProcessedTwice Harm // the records that a group has processed more than once, at any offset
+	DeadLettered   Harm // the records that a group has sent to a dead-letter topic
 
 	// In the order in which they first started.
 	Producers []*Producer
@@ -106,26 +108,14 @@ func (m *Model) applyWhat(e event.Event) {
 		}
 	case event.BatchCreated:
 		m.addBatch(m.Partition(e.Partition), what)
-	case event.ConsumerStarted:
-		m.startConsumer(what)
-	case event.Subscribed:
-		m.Run(what.Consumer).subscribe(m.Topic(what.Topic))
-	case event.Positioned:
-		r, p := m.Run(what.Consumer), m.Partition(e.Partition)
-		r.Positions[p] = what.Offset
-		r.Group.reach(p, what.Offset)
-	case event.RateChanged:
-		m.Run(what.Consumer).Settings.Rate = what.Rate
-	case event.ConsumerKilled:
-		m.exited(what.Consumer)
-	case event.Polled:
-		m.polled(what)
-	case event.Processed:
-		m.processed(what)
-	case event.ConsumerExited:
-		m.exited(what.Consumer)
-	case event.Membership:
-		m.setMembership(what)
+	case event.OffsetsLogCreated, event.OffsetsLogChanged, event.CoordinatorLoaded,
+		event.OffsetsStored, event.OffsetsReset, event.CoordinatorFound, event.CoordinatorLost,
+		event.CoordinatorMissing:
+		m.applyCoordinator(what)
+	case event.ConsumerStarted, event.Subscribed, event.Positioned, event.RateChanged,
+		event.ConsumerKilled, event.Polled, event.Processed, event.ProcessingFailed,
+		event.ConsumerExited, event.Membership:
+		m.applyConsumer(e)
 	case event.GroupChanged:
 		m.groupChanged(what)
 	case event.CoordinatorRestarted:
@@ -141,6 +131,35 @@ func (m *Model) applyWhat(e event.Event) {
 	}
 }
 
+func (m *Model) applyConsumer(e event.Event) {
+	switch what := e.What.(type) {
+	case event.ConsumerStarted:
+		m.startConsumer(what)
+	case event.Subscribed:
+		m.Run(what.Consumer).subscribe(m.Topic(what.Topic))
+	case event.Positioned:
+		r, p := m.Run(what.Consumer), m.Partition(e.Partition)
+		r.Positions[p] = what.Offset
+		delete(r.stuck, p)
+		r.Group.begin(p.Topic, r)
+		r.Group.reach(p, what.Offset)
+	case event.RateChanged:
+		m.Run(what.Consumer).Settings.Rate = what.Rate
+	case event.ConsumerKilled:
+		m.exited(what.Consumer)
+	case event.Polled:
+		m.polled(what)
+	case event.Processed:
+		m.processed(what)
+	case event.ProcessingFailed:
+		m.processingFailed(m.Partition(e.Partition), what)
+	case event.ConsumerExited:
+		m.exited(what.Consumer)
+	case event.Membership:
+		m.setMembership(what)
+	}
+}
+
 func (m *Model) message(msg event.Message) {
 	isRequest := msg.Request == 0
 	switch body := msg.Body.(type) {
@@ -151,6 +170,9 @@ func (m *Model) message(msg event.Message) {
 	case event.SyncGroup:
 		m.Run(body.Member).waits = isRequest
 	case event.Commit:
+		if m.HostsGroups() {
+			return // there, a commit counts from event.OffsetsStored on
+		}
 		for i := 0; !isRequest && body.Err == kerr.None && i < len(body.Offsets); i++ {
 			m.Run(body.Consumer).Group.commit(m.Partition(body.Partitions[i]), body.Offsets[i])
 		}

@@ -47,7 +47,10 @@ func (m *Model) startProducer(e event.ProducerStarted) {
 		p = &Producer{Buffer: Buffer{Batched: map[BatchState]int{}}, Loads: map[*Topic]int64{}}
 		m.Producers = append(m.Producers, p)
 	}
-	m.producers[e.Name], m.producers[""] = p, p
+	m.producers[e.Name] = p
+	if e.Owner == (event.Consumer{}) { // a consumer's own producer is never the script's current one
+		m.producers[""] = p
+	}
 	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID, ProducerState: event.ProducerState{
 		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch},
 		Settings: e.Settings, Before: p.Settings, Buffer: p.Buffer, Loads: p.Loads}

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"math"
 	"slices"
 
 	"kaenlog/engine/internal/event"
@@ -8,6 +9,36 @@ import (
 )
 
 // The records that a group has moved past without processing them.
+
+// begin must be called when a consumer takes a position in a topic. The first call is the group's
+// start there. A partition that the group has not discovered by then is due from its present end.
+func (g *Group) begin(t *Topic, by *Run) {
+	if g.starts[t] != nil {
+		return
+	}
+	for _, p := range t.Partitions {
+		start := p.HighWatermark()
+		if by.Owns(p) || g.Owners[p.Name] != nil {
+			start = math.MaxInt64 // its first position decides
+		}
+		g.starts[t] = append(g.starts[t], start)
+	}
+}
+
+// dueFrom returns the offset from which the group is expected to process a partition, given its
+// lowest position there. All of a partition is due if it was added after the group began.
+func (g *Group) dueFrom(p *Partition, lowestPosition int64) int64 {
+	starts := g.starts[p.Topic]
+	if int(p.Index) >= len(starts) {
+		return 0
+	}
+	return min(starts[p.Index], lowestPosition)
+}
+
+// IsNew reports whether a partition has come to the group after it began to read the topic.
+func (g *Group) IsNew(p *Partition) bool {
+	return g.starts[p.Topic] != nil && g.dueFrom(p, math.MaxInt64) < math.MaxInt64
+}
 
 // passed returns the offset below which the group will read nothing more, unless it goes back.
 func (g *Group) passed(p *Partition) int64 {
@@ -20,8 +51,8 @@ func (g *Group) passed(p *Partition) int64 {
 	return max(g.Committed(p), g.progress[p].reached)
 }
 
-// Skipped returns the stored records that the group has passed since its first position, and that
-// none of its consumers has processed or still holds. Those that retention deleted before the group
+// Skipped returns the stored records that the group has passed since it began, and that
+// none of its consumers has handled or still holds. Those that retention deleted before the group
 // came to them count, but not those that compaction removed.
 func (g *Group) Skipped(p *Partition) (skipped []*Record) {
 	start, hasStarted := g.progress[p]
@@ -30,13 +61,19 @@ func (g *Group) Skipped(p *Partition) (skipped []*Record) {
 	}
 	end, settled := g.passed(p), g.held()
 	for _, l := range p.Candidates() {
-		for c := range copiesOf(l.history(), start.first, end) {
-			if r := c.Record; !settled[r] && g.histories[r].Times == 0 && r.cleaned != Compacted {
+		for c := range copiesOf(l.history(), g.dueFrom(p, start.first), end) {
+			if r := c.Record; !settled[r] && !g.hasHandled(r) && r.cleaned != Compacted {
 				settled[r], skipped = true, append(skipped, r)
 			}
 		}
 	}
 	return skipped
+}
+
+// hasHandled reports whether the group has processed a record, or sent it to a dead-letter topic.
+func (g *Group) hasHandled(r *Record) bool {
+	history := g.histories[r]
+	return history.Times > 0 || history.IsDeadLettered
 }
 
 // held returns the records that the group's consumers have polled, and not processed yet.
@@ -50,11 +87,11 @@ func (g *Group) held() map[*Record]bool {
 	return held
 }
 
-// advanceFinished moves Group.finished past the batches whose records are all processed.
+// advanceFinished moves Group.finished past the batches whose records are all handled.
 func (g *Group) advanceFinished(p *Partition) {
 	for _, b := range p.written[g.finished[p]:] {
 		for _, r := range slices.Backward(b.Batch.Records) { // the last is the likeliest to be left
-			if g.histories[r].Times == 0 {
+			if !g.hasHandled(r) {
 				return
 			}
 		}
@@ -69,7 +106,7 @@ func (g *Group) mayHaveSkipped(p *Partition) bool {
 	for _, b := range p.written[g.finished[p]:] {
 		for _, r := range b.Batch.Records {
 			isPassed := Copy{b, r}.Offset() < end
-			if isPassed && !held[r] && g.histories[r].Times == 0 {
+			if isPassed && !held[r] && !g.hasHandled(r) {
 				return true
 			}
 		}
@@ -88,7 +125,8 @@ type skippedCount struct {
 func (c *skippedCount) observe(what any) {
 	switch what.(type) {
 	case event.ConsumerStarted, event.ConsumerKilled, event.ConsumerExited, event.Positioned,
-		event.Membership, event.GroupChanged, event.CoordinatorRestarted:
+		event.Membership, event.GroupChanged, event.CoordinatorRestarted, event.CoordinatorLoaded,
+		event.OffsetsReset, event.ProcessingFailed:
 		c.isCurrent = false // a group may read from elsewhere now
 	case event.PartitionChanged, event.BrokerChanged, event.Killed, event.Stopped, event.PowerCut,
 		event.Wiped, event.Damaged, event.Recovered, event.Retained, event.Rewritten,

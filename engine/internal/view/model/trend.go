@@ -143,6 +143,12 @@ func (all Backlogs) Pace(g *Group, seconds int) Pace {
 	return pace
 }
 
+// Arrived returns how many records have become readable in a partition during PaceSeconds.
+func (all Backlogs) Arrived(p *Partition) int64 {
+	log := all[reading{nil, p}]
+	return max(log[0].highWatermark-log[PaceSeconds].highWatermark, 0)
+}
+
 // Started returns the partitions in which the group has ever had a position.
 func (g *Group) Started() []*Partition {
 	return slices.DeleteFunc(PartitionsOf(g.Topics), func(p *Partition) bool {

@@ -1,0 +1,125 @@
+package model
+
+import (
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/group"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/kerr"
+)
+
+// The coordinator of groups that live on the brokers, and the offsets that it keeps.
+
+// OffsetsLog is the groups' log as the controller knows it. It has no replicas if the coordinator
+// is outside the brokers, or if there are too few of them.
+type OffsetsLog struct {
+	Replicas, ISR replica.Set
+	MinISR        int
+	Leader        *Broker // the coordinator, even if it is down; nil for none
+}
+
+// HostsGroups reports whether the coordinator is meant to be one of the brokers.
+func (m *Model) HostsGroups() bool { return m.Settings.OffsetsReplicas > 0 }
+
+// CoordinatorName returns the name of the broker that coordinates, or "none".
+func (m *Model) CoordinatorName() string {
+	if m.OffsetsLog.Leader == nil {
+		return "none"
+	}
+	return m.OffsetsLog.Leader.Name
+}
+
+func (m *Model) applyCoordinator(what any) {
+	log := &m.OffsetsLog
+	switch what := what.(type) {
+	case event.OffsetsLogCreated:
+		for _, id := range what.Replicas {
+			log.Replicas |= replica.Of(id)
+		}
+		log.ISR = log.Replicas
+		log.MinISR = min(int(m.Settings.MinISR), len(what.Replicas))
+		log.Leader = m.Brokers[what.Replicas[0]]
+	case event.OffsetsLogChanged:
+		log.ISR = what.To.ISR
+		log.Leader = nil
+		if what.To.Leader != meta.NoLeader {
+			log.Leader = m.Brokers[what.To.Leader]
+		}
+	case event.CoordinatorLoaded:
+		m.loadCoordinator(what)
+	case event.OffsetsStored:
+		m.storeOffsets(what.GroupOffsets)
+		if what.Consumer.Run != 0 {
+			m.Consumer(what.Consumer.Name).settleDropped(m.Run(what.Consumer))
+		}
+	case event.OffsetsReset:
+		if what.Err == kerr.None {
+			m.resetOffsets(what.GroupOffsets)
+		}
+	case event.CoordinatorFound:
+		r := m.Run(what.Consumer)
+		r.Coordinator = m.Broker(what.Broker)
+		r.LacksCoordinator = false
+	case event.CoordinatorLost:
+		m.Run(what.Consumer).loseCoordinator()
+	case event.CoordinatorMissing:
+		m.Run(what.Consumer).loseCoordinator()
+	}
+}
+
+func (r *Run) loseCoordinator() {
+	r.Coordinator = nil
+	r.LacksCoordinator = true
+	r.waits = false
+}
+
+// loadCoordinator replaces all groups and offsets by those that a new coordinator has read.
+func (m *Model) loadCoordinator(e event.CoordinatorLoaded) {
+	for _, r := range m.runs {
+		r.waits = false
+	}
+	for _, g := range m.groups {
+		g.forget()
+	}
+	m.loadGroups(e.Groups)
+	for _, offsets := range e.Offsets {
+		m.storeOffsets(offsets)
+	}
+}
+
+// forget drops all that the coordinator knows of the group. What the group has processed stays.
+func (g *Group) forget() {
+	g.State = group.Dead
+	g.Generation = 0
+	g.Leader = nil
+	g.Listed = nil
+	g.Owners = nil
+	g.Forgotten = g.commits
+	g.commits = map[*Partition]int64{}
+}
+
+func (m *Model) storeOffsets(e event.GroupOffsets) {
+	g := m.ensureGroup(e.Group)
+	for i, name := range e.Partitions {
+		p := m.Partition(name)
+		before := g.passed(p)
+		g.commit(p, e.Offsets[i])
+		if g.passed(p) != before {
+			m.skipped.isCurrent = false
+		}
+	}
+}
+
+// resetOffsets moves a group as a seek would. A group that has yet to read a topic skips nothing
+// there, because it begins at the new offsets.
+func (m *Model) resetOffsets(e event.GroupOffsets) {
+	m.storeOffsets(e)
+	g := m.Group(e.Group)
+	for i, name := range e.Partitions {
+		p := m.Partition(name)
+		g.Topics = include(g.Topics, p.Topic)
+		if g.starts[p.Topic] != nil {
+			g.reach(p, e.Offsets[i])
+		}
+	}
+}
