@@ -11,8 +11,7 @@ import (
 
 // A headline says only what the model has seen: what was acknowledged, processed, committed or
 // lost. It never reasons from a rate that the script has set. This file follows the events and
-// ranks the headlines. Their sentences are in headlineharm.go, headlinewrites.go and
-// headlinegroup.go.
+// ranks the headlines. Their sentences are in the other files whose names begin with headline.
 
 // Headline is the situation, and then its cause or its consequence.
 type Headline struct{ Lead, Rest string }
@@ -161,9 +160,13 @@ func (h *Headlines) At(nowMs int64, backlogs model.Backlogs) Headline {
 	if nowMs-h.lastHarmMs < newHarmMs {
 		newHarm = harm
 	}
-	chosen := cmp.Or(newHarm, h.failure(nowMs), h.stall(nowMs), h.outage(), h.pollOverrun(),
-		h.risingLag(now), harm, h.rejoining(), h.outcome(now), h.absence(), h.formingGroup(),
-		h.backlog(now), h.keepingUp(now), h.calm(nowMs))
+	writeProblem := cmp.Or(h.failure(nowMs), h.stall(nowMs), h.outage())
+	readProblem := cmp.Or(h.pollOverrun(), h.zombieReader(), h.risingLag(now), h.rebalance(),
+		h.undiscoveredPartition())
+	aftermath := cmp.Or(harm, h.rejoining(), h.outcome(now), h.absence())
+	routine := cmp.Or(h.formingGroup(), h.backlog(now), h.idleRetention(nowMs), h.keepingUp(now),
+		h.calm(nowMs))
+	chosen := cmp.Or(newHarm, writeProblem, readProblem, aftermath, routine)
 	isAboutLoss, isAboutSkip := chosen == loss, chosen == skip
 	if now.lost.Count > 0 && !isAboutLoss {
 		chosen.Rest += h.say(" This run has lost {0:acknowledged record}.",

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -159,7 +158,7 @@ func (h *Headlines) risingLag(now moment) (none Headline) {
 		}
 		why := cmp.Or(h.whyUnread(g), h.hotMember(g, now))
 		if pace, isSettled := h.paceOf(g, now); why == "" && isSettled && pace.Arrived > pace.Processed {
-			why = h.rates(g, pace) + h.idleMember(g)
+			why = h.rates(g, pace) + cmp.Or(h.hotShare(g, now), h.idleMember(g))
 		}
 		if why != "" { // or else the cause has just gone, which the trend takes a moment to show
 			return Headline{h.say("The lag is growing:", "lag เพิ่มขึ้นเรื่อย ๆ:"), h.say("{0}.", "{0}", why)}
@@ -211,8 +210,7 @@ func (h *Headlines) awaitedMember(g *model.Group, p *model.Partition) string {
 	if awaited == nil {
 		return ""
 	}
-	return h.say("{0} is rebalancing, and waits for {1}", "{0} กำลัง rebalance และรอ {1} อยู่",
-		h.nameOf(g), awaited[0].Name)
+	return h.lateMember(awaited)
 }
 
 func (h *Headlines) whyNoReader(g *model.Group, p *model.Partition) string {
@@ -238,6 +236,12 @@ func (h *Headlines) hotMember(g *model.Group, now moment) string {
 	if !slices.ContainsFunc(g.Consumers, hasTime) {
 		return ""
 	}
+	hot := hotPartition(g, now)
+	if hot != nil && readerOf(g, hot) != nil {
+		return h.say("consumer {0} falls behind, and no other member may help{1}",
+			"consumer {0} ทำไม่ทัน และ member อื่นช่วยอ่านไม่ได้{1}",
+			readerOf(g, hot).Name, h.hotShare(g, now))
+	}
 	for _, c := range g.Consumers {
 		if own := c.Placed(); !c.Ended() && !hasTime(c) && now.Trend(g, own) == model.Rising {
 			return h.say(
@@ -260,8 +264,7 @@ func (h *Headlines) idleMember(g *model.Group) string {
 // formingGroup tells of a group that has had no members, and is in its first rebalance.
 func (h *Headlines) formingGroup() (none Headline) {
 	for _, g := range h.model.Groups {
-		isRebalancing := g.State == group.PreparingRebalance || g.State == group.CompletingRebalance
-		if !isRebalancing || g.Owners != nil {
+		if !isRebalancing(g) || g.Owners != nil {
 			continue
 		}
 		why := cmp.Or(h.awaitedMember(g, nil),
@@ -298,7 +301,7 @@ func (h *Headlines) behind(g *model.Group, now moment) Headline {
 	pace, isSettled := h.paceOf(g, now)
 	why := h.whyUnread(g)
 	if why == "" && isSettled {
-		why = h.rates(g, pace) + h.idleMember(g)
+		why = h.rates(g, pace) + cmp.Or(h.hotShare(g, now), h.idleMember(g))
 		isGaining := pace.Processed > pace.Arrived && pace.Committed > pace.Arrived
 		if isGaining && now.Trend(g, g.Started()) == model.Falling {
 			return Headline{h.say("Catching up:", "กำลังไล่ทัน:"), h.say("{0}.", "{0}", why)}

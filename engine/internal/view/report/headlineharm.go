@@ -124,7 +124,8 @@ func (h *Headlines) noteDropped(c *model.Consumer) {
 
 // noteLeap follows a consumer's new position, which may be ahead of its group's work.
 func (h *Headlines) noteLeap(p *model.Partition, at event.Positioned) {
-	if h.model.Run(at.Consumer).Group.Leap(p) <= 0 {
+	g := h.model.Run(at.Consumer).Group
+	if g.Leap(p) <= 0 {
 		return
 	}
 	say := func(en, th string) string { return h.say(en, th, at.Consumer.Name, p.ShortName()) }
@@ -132,6 +133,12 @@ func (h *Headlines) noteLeap(p *model.Partition, at event.Positioned) {
 	case event.FromReset:
 		h.whySkipped = say("consumer {0} found no commit for {1}, so auto.offset.reset moved it ahead.",
 			"consumer {0} ไม่พบ commit ของ {1} auto.offset.reset จึงพากระโดดไปข้างหน้า")
+		if g.IsNew(p) && at.Latest {
+			h.whySkipped = say(
+				"{1} was added later and had no commit, so consumer {0} started at its end "+
+					"(auto.offset.reset=latest).",
+				"{1} เพิ่มมาทีหลังและยังไม่มี commit consumer {0} จึงเริ่มอ่านที่ท้าย log (auto.offset.reset=latest)")
+		}
 	case event.FromOutOfRange:
 		h.whySkipped = say(
 			"the position of {0} was outside the log of {1}, so auto.offset.reset moved it ahead.",
