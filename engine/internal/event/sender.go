@@ -69,7 +69,8 @@ type (
 		Producer batch.Producer
 	}
 
-	// Completed is the callbacks of a batch's records, or of one record that got into no batch.
+	// Completed is the callbacks of a batch's records, or of one record that got into no batch. A
+	// batch that has both invalid and valid records has one for each kind.
 	Completed struct {
 		From       string
 		Records    []int

@@ -19,8 +19,9 @@ type Broker struct {
 	runs       int      // of the process, so far
 	cleanEpoch int64    // the broker epoch that the last run saved, if it stopped cleanly
 
-	isCutOff    bool          // from the controller; it is Isolated then too
-	connections []*connection // that it has accepted since it last reset them all
+	isCutOff     bool          // from the controller; it is Isolated then too
+	fetchDelayMs int64         // see Slow
+	connections  []*connection // that it has accepted since it last reset them all
 }
 
 // Serving reports whether the broker accepts connections: see member.Member.Serving.
@@ -114,8 +115,22 @@ func (b *Broker) Isolate() { b.setIsolation(true, b.isCutOff) }
 // CutOff isolates the broker from the controller too.
 func (b *Broker) CutOff() { b.setIsolation(true, true) }
 
-// Heal reconnects the broker to the other brokers and to the controller.
-func (b *Broker) Heal() { b.setIsolation(false, false) }
+// Heal reconnects the broker to the other brokers and to the controller, and ends its slowness.
+func (b *Broker) Heal() {
+	b.Slow(0)
+	b.setIsolation(false, false)
+}
+
+// Slow delays each fetch that the broker sends as a follower from now on, also after a restart. A
+// fetch that is on its way keeps its delay.
+func (b *Broker) Slow(delayMs int64) {
+	if delayMs != b.fetchDelayMs {
+		b.fetchDelayMs = delayMs
+		b.Emit(event.Slowed{DelayMs: delayMs, TimesOut: b.fetchesTimeOut()})
+	}
+}
+
+func (b *Broker) fetchesTimeOut() bool { return b.fetchDelayMs >= replicaFetchTimeoutMs }
 
 func (b *Broker) setIsolation(fromBrokers, fromController bool) {
 	if fromBrokers == b.Isolated && fromController == b.isCutOff {

@@ -72,6 +72,21 @@ func (c *Cluster) ControllerUp() bool { return c.controller.isUp }
 // that.
 func (c *Cluster) CanPlace() bool { return c.controller.isUp && c.controller.Active() != 0 }
 
+// AlterTopic changes some settings of a topic, as kafka-configs does. The controller must be up.
+// A broker that cannot reach it keeps the old settings until it can.
+//
+// Errors: those of meta.Cluster.AlterTopic.
+func (c *Cluster) AlterTopic(t *meta.Topic, overrides []meta.Override) error {
+	changed, err := c.Metadata().AlterTopic(t, overrides)
+	if err != nil {
+		return err
+	}
+	c.Emit(nil, event.TopicAltered{Topic: t.Name, Changed: changed, Settings: *t.Settings()})
+	c.controller.TopicAltered(t, changed, c.NowMs())
+	c.controller.publish()
+	return nil
+}
+
 // CrashController cuts the controller's power.
 func (c *Cluster) CrashController() {
 	c.controller.isUp = false

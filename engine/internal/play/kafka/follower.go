@@ -8,8 +8,9 @@ import (
 
 // Kafka's defaults.
 const (
-	replicaFetchWaitMs    = 500  // replica.fetch.wait.max.ms
-	replicaFetchBackoffMs = 1000 // replica.fetch.backoff.ms
+	replicaFetchWaitMs    = 500    // replica.fetch.wait.max.ms
+	replicaFetchBackoffMs = 1000   // replica.fetch.backoff.ms
+	replicaFetchTimeoutMs = 30_000 // the broker's request.timeout.ms
 )
 
 // follower is the loop in which a replica fetches from its leader: send, serve, respond, receive.
@@ -69,13 +70,20 @@ func (f *follower) checkConnection() bool {
 	return true
 }
 
-// send sends the next request.
+// send sends the next request. If a slow follower's request would time out, it never arrives.
 func (f *follower) send() error {
-	if f.checkConnection() {
-		f.request = f.replica.Hosted().NextFetch()
-		f.sent = sim.Sent{}
-		f.process.cluster.transmit(f.serve)
+	if !f.checkConnection() {
+		return nil
 	}
+	c := f.process.cluster
+	from := f.process.broker
+	if from.fetchesTimeOut() {
+		c.After(replicaFetchTimeoutMs+replicaFetchBackoffMs, f.send)
+		return nil
+	}
+	f.request = f.replica.Hosted().NextFetch()
+	f.sent = sim.Sent{}
+	c.After(from.fetchDelayMs+c.Metadata().Settings.NetworkLatencyMs, f.serve)
 	return nil
 }
 

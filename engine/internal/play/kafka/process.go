@@ -222,6 +222,9 @@ func (p *process) exit(action member.Exit) error {
 
 func (p *process) updateRoles(update member.UpdateRoles) (err error) {
 	for _, r := range p.broker.ReplicasByAge() {
+		if settings, isNewer := update.SettingsOf(r.Partition, r.Hosted().Settings()); isNewer {
+			err = errors.Join(err, r.Hosted().Reconfigure(settings))
+		}
 		if role, isNewer := update.RoleOf(r.Partition, r.Known()); isNewer {
 			err = errors.Join(err, p.applyRole(r, role))
 		}

@@ -25,8 +25,9 @@ type producerBatch struct {
 	isRenumbered bool           // its number has changed since it was last sent
 
 	failedAttempts int64
-	splits         int64 // see Sender.split
-	leaderEpoch    int32 // at the last attempt
+	splits         int64   // see Sender.split
+	leaderEpoch    int32   // at the last attempt
+	invalidRecords []int32 // according to the last response: see sim.Batch
 	retryAtMs      int64
 	isDone         bool // its callbacks have run
 }

@@ -1,12 +1,14 @@
 package kafka
 
 import (
+	"slices"
+
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
-	"kaenlog/engine/wire"
 )
 
 // This file has the part of a Sender that completes, retries or fails a batch.
@@ -25,8 +27,10 @@ func (s *Sender) handleDisconnect(b *producerBatch, from *Broker, why event.Brea
 }
 
 // handleResponse acts on a broker's result for a batch, even if the batch has expired meanwhile.
-func (s *Sender) handleResponse(b *producerBatch, from *Broker, result wire.PartitionResponse,
+func (s *Sender) handleResponse(b *producerBatch, from *Broker, answered *sim.Batch,
 	hint leaderAndEpoch) {
+	result := answered.Result
+	b.invalidRecords = answered.InvalidRecords
 	switch {
 	case s.settings.Acks == partition.AcksNone: // the request is written, and has no result
 		s.complete(b, noOffset, event.Exception{})
@@ -144,11 +148,41 @@ func (s *Sender) complete(b *producerBatch, baseOffset int64, exception event.Ex
 	q.remove(b)
 	q.outstanding = removeBatch(q.outstanding, b)
 	s.freeMemory += b.memory
-	s.cluster.Emit(q.partition, event.Completed{
+	callbacks := event.Completed{
 		From:       s.producer.Name,
 		Records:    b.recordIDs,
 		Batch:      b.sealed.ID,
 		BaseOffset: baseOffset,
 		Exception:  exception,
-	})
+	}
+	if len(b.invalidRecords) == 0 {
+		s.cluster.Emit(q.partition, callbacks)
+		return
+	}
+	for _, part := range splitByValidity(callbacks, b.invalidRecords) {
+		s.cluster.Emit(q.partition, part)
+	}
+}
+
+// splitByValidity divides the callbacks of a batch that was refused for some of its records. Those
+// keep the broker's exception, and any others get a plain KafkaException.
+//
+// Source: Sender.failBatch, 4.1.0.
+func splitByValidity(all event.Completed, invalidIndexes []int32) []event.Completed {
+	invalid := all
+	invalid.Records = nil
+	valid := invalid
+	valid.Exception.Name = event.KafkaException
+	for i, id := range all.Records {
+		_, isInvalid := slices.BinarySearch(invalidIndexes, int32(i))
+		if isInvalid {
+			invalid.Records = append(invalid.Records, id)
+		} else {
+			valid.Records = append(valid.Records, id)
+		}
+	}
+	if len(valid.Records) == 0 {
+		return []event.Completed{invalid}
+	}
+	return []event.Completed{invalid, valid}
 }

@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"slices"
+
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
@@ -20,6 +22,8 @@ type Sender struct {
 	metadata *metadataCache // the network's
 	timer    *sim.Timer
 	wakeup   wakeup
+	previous *Sender // the run that this one has replaced, which may still be sending
+	isKilled bool
 
 	pending       []pendingRecord // they wait for metadata or memory, oldest first
 	freeMemory    int64           // what is left of buffer.memory
@@ -44,6 +48,7 @@ func (c *Cluster) NewSender(name string, settings meta.ProducerSettings) *Sender
 	}
 	s := &Sender{
 		cluster:    c,
+		previous:   c.senders[name],
 		settings:   settings,
 		wakeup:     wakeup{cluster: c},
 		freeMemory: settings.BufferMemory,
@@ -69,6 +74,37 @@ func (c *Cluster) NewSender(name string, settings meta.ProducerSettings) *Sender
 
 // Sender returns the latest run of a producer, or nil.
 func (c *Cluster) Sender(name string) *Sender { return c.senders[name] }
+
+// Kill ends the producer's process, with its loads and with any earlier run that is still closing.
+// No more callbacks run. A request that is on its way still reaches the broker.
+func (s *Sender) Kill() {
+	s.cluster.loads.Stop(s.producer.Name, nil)
+	var abandoned []int
+	for run := s; run != nil && !run.isKilled; run = run.previous {
+		run.isKilled = true
+		run.timer.Stop()
+		run.network.close()
+		abandoned = append(abandoned, run.waitingRecords()...)
+	}
+	slices.Sort(abandoned)
+	s.cluster.Emit(nil, event.ProducerKilled{Name: s.producer.Name, Records: abandoned})
+}
+
+// Killed reports whether Kill has been called. Such a producer must not be asked to send.
+func (s *Sender) Killed() bool { return s.isKilled }
+
+// waitingRecords returns the ids of the records that have had no callback.
+func (s *Sender) waitingRecords() (ids []int) {
+	for _, b := range s.incomplete {
+		if !b.isDone {
+			ids = append(ids, b.recordIDs...)
+		}
+	}
+	for _, r := range s.pending {
+		ids = append(ids, r.id)
+	}
+	return ids
+}
 
 // runTurn does all that the producer can do now, and sets the timer for its next deadline.
 func (s *Sender) runTurn() error {
@@ -200,7 +236,7 @@ func (s *Sender) sendRequest(to *Broker) (err error) {
 		for i, b := range batches {
 			b.queue.inFlight--
 			if outcome == event.Unbroken {
-				s.handleResponse(b, to, req.produce.Batches[i].Result, req.hints[i])
+				s.handleResponse(b, to, req.produce.Batches[i], req.hints[i])
 			} else {
 				s.handleDisconnect(b, to, outcome)
 			}

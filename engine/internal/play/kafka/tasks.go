@@ -12,13 +12,18 @@ func (p *process) scheduleTasks() {
 	intervals := member.IntervalsFor(&p.cluster.Metadata().Settings)
 	p.every(intervals.CheckLagMs, checkLag)
 	p.every(intervals.CheckpointMs, checkpoint)
-	p.every(intervals.RetentionMs, retain)
+	p.schedule(member.FirstRetentionMs, intervals.RetentionMs, retain)
 	p.every(intervals.CompactionMs, compact)
 	p.every(intervals.ExpireProducersMs, expireProducers)
 }
 
 // every runs a task on each of the broker's replicas, for as long as the process lives.
 func (p *process) every(intervalMs int64, task func(*sim.Replica) error) {
+	p.schedule(intervalMs, intervalMs, task)
+}
+
+// schedule is like every, but first runs the task after delayMs.
+func (p *process) schedule(delayMs, intervalMs int64, task func(*sim.Replica) error) {
 	var timer *sim.Timer
 	timer = p.newTimer(func() (err error) {
 		timer.Set(p.cluster.NowMs() + intervalMs)
@@ -27,7 +32,7 @@ func (p *process) every(intervalMs int64, task func(*sim.Replica) error) {
 		}
 		return errors.Join(err, p.broker.Poll())
 	})
-	timer.Set(p.cluster.NowMs() + intervalMs)
+	timer.Set(p.cluster.NowMs() + delayMs)
 }
 
 func checkLag(r *sim.Replica) error {
@@ -50,7 +55,7 @@ func retain(r *sim.Replica) error {
 
 // compact runs a cleaner pass. One that skips the log leaves no event.
 func compact(r *sim.Replica) error {
-	if !r.Partition.Topic.Settings().Compacts {
+	if !r.Hosted().Settings().Compacts {
 		return nil
 	}
 	compacted, err := r.Compact("")

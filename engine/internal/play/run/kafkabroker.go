@@ -19,11 +19,11 @@ var (
 		"controller ดับอยู่แล้ว เปิดใหม่ได้ด้วย restart controller"}
 	errRestartWhich = message{"{1} leads now, so name the broker: restart {0} or restart {1}",
 		"ตอนนี้ {1} เป็น leader ให้ระบุ broker ด้วย เช่น restart {0} หรือ restart {1}"}
-	errKillWhat = message{"kill takes a broker or a consumer: for {0}, write {1} {0}",
-		"kill ใช้ได้กับ broker หรือ consumer เท่านั้น สำหรับ {0} ให้เขียน {1} {0}"}
+	errKillWhat = message{"kill takes a broker or a client: for {0}, write {1} {0}",
+		"kill ใช้ได้กับ broker หรือ client เท่านั้น สำหรับ {0} ให้เขียน {1} {0}"}
 	errNoProcess = message{
-		"there is no broker or consumer {0}: name one of {1}, or write kill alone for the leader of {2}",
-		"ไม่มี broker หรือ consumer ชื่อ {0} ให้เลือกจาก {1} หรือเขียนแค่ kill ถ้าหมายถึง leader ของ {2}"}
+		"there is no broker or client {0}: name one of {1}, or write kill alone for the leader of {2}",
+		"ไม่มี broker หรือ client ชื่อ {0} ให้เลือกจาก {1} หรือเขียนแค่ kill ถ้าหมายถึง leader ของ {2}"}
 	errKillWhich = message{"{0} is both a broker and a consumer: give the consumer another name",
 		"{0} เป็นชื่อของทั้ง broker และ consumer ให้ตั้งชื่อ consumer ใหม่"}
 )
@@ -43,7 +43,7 @@ func (s *kafkaMode) canFetchFromLeader(c *command, l *model.Log) *Error {
 
 func (s *kafkaMode) stop(c *command) *Error { return s.failure(c, s.broker().Shutdown()) }
 
-// canKill checks a kill of the target broker or, if the command has a NAME, of a consumer. For the
+// canKill checks a kill of the target broker or, if the command has a NAME, of a client. For the
 // name of anything else, the error says which command to use.
 func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
 	name := c.Get("NAME").Text
@@ -53,14 +53,14 @@ func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
 		return s.needUp(c, l)
 	case slices.ContainsFunc(s.model.Brokers, hasName):
 		return s.impossible(c, errKillWhich, name)
+	case s.killsProducer(name):
+		return s.needRunningProducer(c, name)
 	case s.consumers[name] != nil:
 		return s.needLoop(c, l)
 	case name == syntax.Controller:
 		return s.impossible(c, errKillWhat, name, "crash")
 	case name == syntax.Coordinator:
 		return s.impossible(c, errKillWhat, name, "restart")
-	case s.model.Producer(name) != nil:
-		return s.impossible(c, errKillWhat, name, "load 0 --from")
 	}
 	mayMeanConsumer := s.model.Group(name) != nil || option.Near(name, s.names("consumer")) != nil
 	if mayMeanConsumer {
@@ -70,8 +70,18 @@ func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
 	return s.impossible(c, errNoProcess, name, choices, l.Partition.Name)
 }
 
+// killsProducer reports whether kill means a producer by a name. A running consumer comes first.
+func (s *kafkaMode) killsProducer(name string) bool {
+	consumer := s.consumers[name]
+	return s.kafka.Sender(name) != nil && (consumer == nil || consumer.Ended())
+}
+
 func (s *kafkaMode) kill(c *command) *Error {
 	name := c.Get("NAME")
+	if s.killsProducer(name.Text) {
+		s.kafka.Sender(name.Text).Kill()
+		return nil
+	}
 	if name.Given() {
 		s.spendOnHeld(name.Text)
 		s.consumers[name.Text].Kill()
@@ -141,7 +151,7 @@ func (s *kafkaMode) isolate(c *command) *Error {
 	return nil
 }
 
-// heal reconnects the named broker, or all brokers if none is named.
+// heal ends the isolation and the slowness of the named broker, or of all if none is named.
 func (s *kafkaMode) heal(c *command) *Error {
 	for _, b := range s.kafka.Brokers() {
 		if b == s.broker() || !c.Has("BROKER") {
@@ -151,11 +161,9 @@ func (s *kafkaMode) heal(c *command) *Error {
 	return nil
 }
 
-func (s *kafkaMode) canPlaceTopic(c *command, l *model.Log) *Error {
-	if !s.kafka.CanPlace() {
-		return s.impossible(c, errCannotPlace)
-	}
-	return s.canChangeTopic(c, l)
+func (s *kafkaMode) slow(c *command) *Error {
+	s.broker().Slow(c.Get("DURATION").N)
+	return nil
 }
 
 // elect holds an election in each target partition, and saves the first failure for expect. As with

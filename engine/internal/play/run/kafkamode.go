@@ -27,7 +27,7 @@ func (s *kafkaMode) start() error {
 
 func (s *kafkaMode) actions() map[string]action {
 	return map[string]action{
-		"topic":  {run: s.topic, ready: s.canPlaceTopic},
+		"topic":  {run: s.createOrAlterTopic, ready: s.canCreateOrAlterTopic},
 		"wait":   {run: s.waitWithinLimit, ready: s.canWait},
 		"expect": {run: s.expectBy(kafkaExpectations), ready: s.canExpect},
 		"fault":  {run: s.fault, ready: s.canAddFault},
@@ -50,6 +50,7 @@ func (s *kafkaMode) actions() map[string]action {
 		"crash":   {run: s.crash, ready: s.canCrash},
 		"restart": {run: s.restart, ready: s.canRestart},
 		"isolate": {run: s.isolate, ready: s.canIsolate},
+		"slow":    {run: s.slow, ready: s.needBrokers},
 		"heal":    {run: s.heal},
 		"elect":   {run: s.elect, scope: allPartitions},
 	}

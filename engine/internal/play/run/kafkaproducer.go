@@ -6,6 +6,9 @@ import (
 	"kaenlog/engine/internal/view/model"
 )
 
+var errProducerKilled = message{"{0} has been killed: start it again with producer {0}",
+	"{0} ถูก kill ไปแล้ว ให้เริ่มใหม่ด้วย producer {0}"}
+
 func (s *kafkaMode) startProducer(c *command) *Error {
 	settings, _ := c.ProducerSettings() // the parser has refused a conflict
 	s.kafka.NewSender(c.Get("NAME").Text, settings)
@@ -28,7 +31,21 @@ func (s *kafkaMode) canSend(c *command, _ *model.Log) *Error {
 	if from.Given() && s.model.Producer(from.Text) == nil {
 		return s.unknownName(c, "producer", from.Text, errNoProducer, errMeantProducer)
 	}
+	p := s.model.Producer(from.Text)
+	stopsLoads := c.Name() == "load" && c.Rate() == 0
+	if p != nil && !stopsLoads {
+		if err := s.needRunningProducer(c, p.Name); err != nil {
+			return err
+		}
+	}
 	return s.needRoom(c, int64(len(c.Batch)))
+}
+
+func (s *kafkaMode) needRunningProducer(c *command, name string) *Error {
+	if s.kafka.Sender(name).Killed() {
+		return s.impossible(c, errProducerKilled, name)
+	}
+	return nil
 }
 
 func (s *kafkaMode) send(c *command) *Error {

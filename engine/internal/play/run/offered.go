@@ -10,15 +10,20 @@ import (
 	"kaenlog/engine/internal/view/story"
 )
 
-// maxOfferedConsumers is how many of the newest consumers the story answers for. Those without a
-// group have no limit of their own.
-const maxOfferedConsumers = 2 * maxMembers
+// maxOffered is how many consumers, producers and groups the story answers for, since not all of
+// them have a limit of their own.
+const maxOffered = 2 * maxMembers
+
+// sampleGroup stands in for a group while the script has none, so that reset is listed.
+const sampleGroup = "cooks"
+
+func newest[T any](all []T) []T { return all[max(len(all)-maxOffered, 0):] }
 
 // commandsJSON asks the checks that a run would make about each sample line.
 func (s *Session) commandsJSON() (all jsonenc.Array) {
 	tried := map[string]bool{}
 	try := func(line string, actor, partition any) {
-		if tried[line] { // kill has two templates
+		if tried[line] { // kill has several templates
 			return
 		}
 		tried[line] = true
@@ -49,6 +54,10 @@ func (s *Session) commandsJSON() (all jsonenc.Array) {
 
 // forActors fills in a template without an actor, and with each one of its kind.
 func (s *runner) forActors(template string) (lines []string, actors []any) {
+	if strings.Contains(template, "{group}") {
+		lines = s.forGroups(template)
+		return lines, make([]any, len(lines)) // a group is not an actor
+	}
 	bare := slices.DeleteFunc(strings.Fields(template),
 		func(word string) bool { return word == "--on" || word == "--from" || word[0] == '{' })
 	lines, actors = []string{strings.Join(bare, " ")}, []any{nil}
@@ -61,14 +70,28 @@ func (s *runner) forActors(template string) (lines []string, actors []any) {
 	for _, n := range s.model.Brokers {
 		fill(event.BrokerRole, n.Name)
 	}
-	for _, c := range s.model.Consumers[max(len(s.model.Consumers)-maxOfferedConsumers, 0):] {
+	for _, c := range newest(s.model.Consumers) {
 		fill(event.ConsumerRole, c.Name)
+	}
+	for _, p := range newest(s.model.Producers) {
+		fill(event.ProducerRole, p.Name)
 	}
 	if len(bare) == 1 && len(s.model.Consumers) == 0 &&
 		strings.HasSuffix(template, bare[0]+" {consumer}") {
 		lines[0] += " " + defaultConsumer // a sample, so that the command is listed
 	}
 	return lines, actors
+}
+
+func (s *runner) forGroups(template string) (lines []string) {
+	groups := newest(s.names("group"))
+	if len(groups) == 0 {
+		groups = []string{sampleGroup}
+	}
+	for _, name := range groups {
+		lines = append(lines, strings.Replace(template, "{group}", name, 1))
+	}
+	return lines
 }
 
 // WhyNot returns the error that a line would get, or "" if it can run or parses in neither mode.

@@ -86,8 +86,8 @@ func (s *runner) names(kind string) []string {
 	case "consumer":
 		return namesOf(m.Consumers, func(c *model.Consumer) string { return c.Name })
 	case "process":
-		return append(namesOf(m.Brokers, func(b *model.Broker) string { return b.Name }),
-			s.names("consumer")...)
+		brokers := namesOf(m.Brokers, func(b *model.Broker) string { return b.Name })
+		return slices.Concat(brokers, s.names("consumer"), s.names("producer"))
 	case "group":
 		return namesOf(m.Groups, func(g *model.Group) string { return g.Name })
 	case "transactional id":

@@ -1,6 +1,8 @@
 package run
 
 import (
+	"cmp"
+
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/view/model"
@@ -20,8 +22,6 @@ var (
 		"{0} มีอยู่แล้ว {1} partition แก้ได้แค่ใส่ partitions=N ที่มากกว่าเดิม"}
 	errTopicFixed = message{"{0} exists: set {1} with config, or on a new topic",
 		"{0} มีอยู่แล้ว ให้ตั้ง {1} ด้วย config หรือตั้งตอนสร้าง topic ใหม่"}
-	errCannotPlace = message{"topic needs the controller and an active broker: restart them, and wait",
-		"topic ต้องมี controller และ broker ที่ใช้งานได้อย่างน้อยหนึ่งตัว ให้ restart แล้ว wait ก่อน"}
 	errTopics = message{"the topics exceed the limit of {0}",
 		"จำนวน topic เกินขีดจำกัด {0} topic"}
 	errPartitions = message{"the topics exceed the limit of {0} partitions in all; they have {1}",
@@ -63,6 +63,7 @@ func (s *runner) partitions(c *command, scope scope) ([]*model.Partition, *Error
 	if c.Get("argument").Text == "partitions" {
 		scope = allPartitions
 	}
+	group := s.model.Group(cmp.Or(c.Get("GROUP").Text, c.Get("--group").Text))
 	switch name := c.Get("--topic"); {
 	case name.Given():
 		t := s.model.Topic(name.Text)
@@ -70,9 +71,9 @@ func (s *runner) partitions(c *command, scope scope) ([]*model.Partition, *Error
 			return nil, s.unknownTopic(c, name.Text)
 		}
 		topics = []*model.Topic{t}
-	case aboutConsumer && s.model.Group(c.Get("--group").Text) != nil:
-		topics = s.model.Group(c.Get("--group").Text).Topics
-	case aboutConsumer && s.consumerOf(c) != nil:
+	case aboutConsumer && group != nil:
+		topics = group.Topics
+	case aboutConsumer && !c.Has("GROUP") && s.consumerOf(c) != nil:
 		topics = s.consumerOf(c).Topics
 	case scope != allPartitions:
 		topics = topics[:1]
@@ -121,7 +122,12 @@ func (s *runner) canChangeTopic(c *command, _ *model.Log) *Error {
 	} else if len(metadata.Topics) == maxTopics {
 		return s.impossible(c, errTopics, maxTopics)
 	}
-	if now := len(metadata.Partitions); int64(now)+added > meta.MaxScenarioPartitions {
+	return s.needPartitionRoom(c, added)
+}
+
+func (s *runner) needPartitionRoom(c *command, added int64) *Error {
+	now := len(s.model.Partitions)
+	if int64(now)+added > meta.MaxScenarioPartitions {
 		return s.impossible(c, errPartitions, meta.MaxScenarioPartitions, now)
 	}
 	return nil

@@ -3,6 +3,7 @@ package sim
 import (
 	"bytes"
 	"cmp"
+	"errors"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
@@ -118,6 +119,9 @@ func (r *Request) readResults(req *request.Produce, frame []byte) error {
 		}
 		for i, b := range r.Batches {
 			b.Result = results[i]
+			if refused, ok := errors.AsType[*batch.RecordsError](req.Entries[i].Err); ok {
+				b.InvalidRecords = refused.Indexes
+			}
 		}
 		return nil
 	}

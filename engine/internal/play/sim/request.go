@@ -66,6 +66,10 @@ type Batch struct {
 	event.Progress
 	Refusal error                  // if set, the broker answers with this error instead of appending
 	Result  wire.PartitionResponse // once Done; BaseOffset is -1 before
+
+	// InvalidRecords has the ascending indexes of the records for which the broker has refused the
+	// batch. It stands for the response's record_errors, which package wire does not encode.
+	InvalidRecords []int32
 }
 
 // Body returns the request as it is now.

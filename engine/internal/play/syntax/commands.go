@@ -115,7 +115,8 @@ var specs = []spec{
 			{name: "--keys", kind: kindInt, hint: "K", min: 1, max: maxLoadKeys}},
 		summary: message{"Kafka mode: send numbered records from now on; load 0 stops",
 			"Kafka mode: ส่ง record ที่มีเลขกำกับไปเรื่อย ๆ หยุดด้วย load 0"},
-		samples: []string{"load 1/s", "load 0"},
+		samples:      []string{"load 1/s", "load 0"},
+		startsClient: true,
 	},
 	{
 		name: "resend", mode: stepMode, check: checkFaults,
@@ -279,7 +280,7 @@ var specs = []spec{
 		args: []param{{name: "NAME", kind: kindName, hint: "process", optional: true}},
 		summary: message{"Kafka mode: end a broker, a consumer or a producer at once",
 			"Kafka mode: จบ process ของ broker, consumer หรือ producer ทันที"},
-		samples: []string{"kill {broker}", "kill {consumer}"},
+		samples: []string{"kill {broker}", "kill {consumer}", "kill {producer}"},
 	},
 	{
 		name: "slow", mode: kafkaMode,

@@ -162,9 +162,8 @@ var (
 	consumersAct = message{"a consumer polls, processes and commits by itself, " +
 		"so write consumer NAME and then wait 5s",
 		"consumer จะ poll, process และ commit เอง ให้เขียน consumer NAME แล้วตามด้วย wait 5s"}
-	brokersClean = message{"brokers clean their topics every log.retention.check.interval.ms, " +
-		"so write wait 5m",
-		"broker จะ clean topic เองทุก log.retention.check.interval.ms ให้เขียน wait 5m แทน"}
+	brokersClean = message{"brokers run retention and compaction by themselves, so write wait 5m",
+		"broker จะ ทำ retention และ compaction เอง ให้เขียน wait 5m แทน"}
 	producersNumber = message{"the producer numbers its batches by itself; " +
 		"to make it retry, use --drop ack",
 		"producer ใส่เลขให้ batch เอง ถ้าอยากให้ retry ให้ใช้ --drop ack"}

@@ -193,7 +193,7 @@ func (b *Broker) ExpireProducers() {
 func (b *Broker) Poll() (err error) {
 	if b.replicates() {
 		for _, p := range b.Partitions() {
-			err = errors.Join(err, p.advance(p.Topic.Settings()))
+			err = errors.Join(err, p.advance(p.Settings()))
 		}
 	}
 	b.pollCoordinators()

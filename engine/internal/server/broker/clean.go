@@ -11,7 +11,7 @@ import (
 // the cleanup policy includes delete, only the segments below the log start go.
 func (p *Partition) Retain() error {
 	defer p.changed()
-	if s := p.Topic.Settings(); s.Deletes {
+	if s := p.Settings(); s.Deletes {
 		return p.Log.Retain(s.Retention)
 	}
 	return p.Log.Retain(partition.Retention{Ms: -1, Bytes: -1})
@@ -20,7 +20,7 @@ func (p *Partition) Retain() error {
 // Compact runs one cleaner pass, whatever the cleanup policy: see partition.Partition.Compact.
 func (p *Partition) Compact() (partition.CompactionReport, error) {
 	defer p.changed()
-	c := p.Topic.Settings().Compaction
+	c := p.Settings().Compaction
 	if p.isFull() { // it will get no dirtier
 		c.MinDirtyRatio = min(c.MinDirtyRatio, meta.AnyDirt)
 	}
@@ -59,7 +59,7 @@ func (b *Broker) Clean(report func(Cleaned)) {
 func cleans(s *meta.Settings) bool { return s.Deletes && s.LimitsRetention() || s.Compacts }
 
 func (p *Partition) needsCleaning() bool {
-	return !p.broker.isDormant(p.Topic.Name) && (cleans(p.Topic.Settings()) ||
+	return !p.broker.isDormant(p.Topic.Name) && (cleans(p.Settings()) ||
 		p.hasSegmentBelowStart() || p.rollsToFreeMemory() || p.cleanFailed)
 }
 
@@ -74,12 +74,12 @@ func (p *Partition) clean() Cleaned {
 	if p.rollsToFreeMemory() {
 		c.Err = p.Roll()
 	}
-	if p.Topic.Settings().Deletes || p.hasSegmentBelowStart() || p.cleanFailed {
+	if p.Settings().Deletes || p.hasSegmentBelowStart() || p.cleanFailed {
 		c.Err = errors.Join(c.Err, p.Retain())
 	}
 	p.withdrawLost() // by the sync of a roll
 	c.NewStart, c.Compaction.Skipped = p.Log.Start(), true
-	if p.Topic.Settings().Compacts {
+	if p.Settings().Compacts {
 		r, err := p.Compact()
 		if c.Err = errors.Join(c.Err, err); err == nil {
 			c.Compaction = r

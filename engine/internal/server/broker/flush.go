@@ -55,7 +55,7 @@ func (p *Partition) flush(end int64) error {
 // withdrawLost lowers the high watermark to the log end. A failed sync cuts off the unsynced
 // batches, which may have been acknowledged.
 func (p *Partition) withdrawLost() {
-	if p.Topic.Settings().SkipSync {
+	if p.Settings().SkipSync {
 		return
 	}
 	if published, end := p.Log.HighWatermark(), p.Log.LogEnd(); published > end {
@@ -100,7 +100,7 @@ func (b *Broker) FlushDue(failed func(name string, err error)) (waitMs int64,
 
 // untilFlush returns the time until unsynced records are due, or math.MaxInt64.
 func (p *Partition) untilFlush(nowMs int64) int64 {
-	s := p.Topic.Settings()
+	s := p.Settings()
 	_, ms := s.FlushLimits()
 	switch {
 	case syncsEachBatch(s): // they are from before the topic was altered

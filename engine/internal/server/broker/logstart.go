@@ -40,7 +40,7 @@ func (b *Broker) DeleteRecords(id request.Partition, offset int64) (logStart int
 	if offset == Latest {
 		offset = end
 	}
-	switch s := p.Topic.Settings(); {
+	switch s := p.Settings(); {
 	case meta.IsInternal(p.Topic.Name):
 		err = errInternal(p.Topic.Name)
 	case s.Compacts && !s.Deletes:

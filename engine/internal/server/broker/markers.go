@@ -83,7 +83,7 @@ func (p *Partition) appendMarker(m txn.Marker) (offset int64, _ error) {
 	}
 	r := p.Log.AppendMarker(partition.Marker{ProducerID: m.Producer.ID,
 		ProducerEpoch: m.Producer.Epoch, CoordinatorEpoch: m.CoordinatorEpoch, Commit: m.Commit,
-		LogAppendTime: p.Topic.Settings().LogAppendTime})
+		LogAppendTime: p.Settings().LogAppendTime})
 	if r.Err != nil {
 		p.withdrawLost() // by the sync of a roll
 		return -1, r.Err

@@ -48,5 +48,5 @@ func (p *Partition) rollsToFreeMemory() bool {
 	if _, size := p.Log.ActiveFile(); size == 0 || !isLimited(p.Topic) {
 		return false
 	}
-	return p.Log.Start() == p.Log.LogEnd() || p.isFull() && p.Topic.Settings().Compacts
+	return p.Log.Start() == p.Log.LogEnd() || p.isFull() && p.Settings().Compacts
 }

@@ -20,8 +20,9 @@ type Partition struct {
 	Log   *partition.Partition
 	Known meta.Leadership // see ApplyRole
 
-	broker  *Broker
-	replica *replica.Replica
+	broker   *Broker
+	replica  *replica.Replica
+	settings atomic.Pointer[meta.Settings]
 
 	flushing    flushState
 	damaged     atomic.Pointer[string] // the last log file that was found damaged while it was active
@@ -39,7 +40,7 @@ func (c *Config) dir(p *meta.Partition) string {
 // Host opens or creates partitions that are new in the cluster's metadata, as Start does.
 func (b *Broker) Host(partitions []*meta.Partition) error {
 	for _, m := range partitions {
-		log, err := partition.Open(b.cfg.FS, b.cfg.dir(m), b.logConfig(m))
+		log, err := partition.Open(b.cfg.FS, b.cfg.dir(m), b.logConfig(m, m.Topic.Settings()))
 		if err != nil {
 			return err
 		}
@@ -73,12 +74,33 @@ func (b *Broker) newPartition(m *meta.Partition, log *partition.Partition) *Part
 				TruncateToHighWatermark: s.TruncateToHighWatermark},
 			replica.Host{ID: c.ID, FS: c.FS, Dir: c.dir(m), SkipSync: !syncsEachBatch(s), NowMs: c.NowMs,
 				Trace: b.sink(m), Checkpoints: b.checkpoints, Alive: c.Alive})}
+	p.settings.Store(s)
 	p.flushing.lastMs.Store(c.NowMs())
 	return p
 }
 
-func (b *Broker) logConfig(m *meta.Partition) partition.Config {
-	s, c := m.Topic.Settings(), &b.cfg
+// Settings returns the topic's settings as this broker knows them, which may be out of date.
+func (p *Partition) Settings() *meta.Settings { return p.settings.Load() }
+
+// Reconfigure applies new settings of the topic, from the next request on. If min.insync.replicas
+// has fallen, the next Poll may advance the high watermark.
+//
+// Errors: those of partition.Partition.Reconfigure; the file system's.
+// Source: LogManager.updateTopicConfig, 4.1.0.
+func (p *Partition) Reconfigure(s *meta.Settings) (err error) {
+	p.settings.Store(s)
+	if p.broker.replicates() {
+		p.replica.Reconfigure(int(max(s.MinISR, 1)), !syncsEachBatch(s))
+		if syncsEachBatch(s) { // the high watermark cannot pass the records that are still unsynced
+			err = p.flushByCount(s, p.Log.LogEnd())
+		}
+	}
+	p.broker.flushTimer.wake()
+	return errors.Join(err, p.Log.Reconfigure(p.broker.logConfig(p.Partition, s)))
+}
+
+func (b *Broker) logConfig(m *meta.Partition, s *meta.Settings) partition.Config {
+	c := &b.cfg
 	cfg := partition.Config{
 		Config: segment.Config{SegmentBytes: s.SegmentBytes, SegmentMs: s.SegmentMs,
 			IndexBytes: s.IndexBytes, IndexIntervalBytes: s.IndexIntervalBytes,
@@ -106,7 +128,7 @@ func (b *Broker) logConfig(m *meta.Partition) partition.Config {
 func (b *Broker) EnableTransactions() {
 	b.cfg.Metadata.Settings.Transactions = true
 	for _, p := range b.Partitions() {
-		if err := p.Log.Reconfigure(b.logConfig(p.Partition)); err != nil {
+		if err := p.Log.Reconfigure(b.logConfig(p.Partition, p.Settings())); err != nil {
 			b.warn("%s: %v", p.Name(), err) // and it refuses markers
 		}
 	}

@@ -84,7 +84,7 @@ func (b *Broker) append(e *request.Entry, req *request.Produce) (*Partition, err
 	if err != nil {
 		return nil, request.Refuse(b.sink(p.Partition), err)
 	}
-	rules := b.produceRules(p.Topic.Settings())
+	rules := b.produceRules(p.Settings())
 	rules.EpochPerTransaction = protocolOf(req) == txn.V2
 	r := p.Log.AppendWith(rules, e.Records, req.Acks)
 	if e.Verdict = r.Verdict; reportsLogStart(r.Err) {
@@ -119,7 +119,7 @@ func reportsLogStart(err error) bool {
 
 // commit flushes the offsets below end if the topic asks for it, and advances the high watermark.
 func (p *Partition) commit(end int64) error {
-	s := p.Topic.Settings() // once: the two steps must agree
+	s := p.Settings() // once: the two steps must agree
 	if err := p.flushByCount(s, end); err != nil {
 		return err
 	}

@@ -64,7 +64,7 @@ func (b *Broker) recoverPartition(m *meta.Partition) (*Partition, error) {
 // recoverLog opens a log. If it ends in damage, it repairs the log as klog recover does, which
 // keeps a copy of the bytes that it cuts off.
 func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
-	fsys, dir, cfg := b.cfg.FS, b.cfg.dir(m), b.logConfig(m)
+	fsys, dir, cfg := b.cfg.FS, b.cfg.dir(m), b.logConfig(m, m.Topic.Settings())
 	if e, err := fsys.Stat(dir); err == nil && !e.Dir { // a link could lead out of the data root
 		return nil, errors.New("a file or a symbolic link has the name of the partition's directory")
 	}

@@ -61,7 +61,7 @@ func (p *Partition) AwaitFollower(f replica.Fetch, maxWaitMs int64,
 // Apply acts on the leader's response: see replica.Replica.Apply.
 func (p *Partition) Apply(res replica.Response) error {
 	err := p.replica.Apply(res)
-	if s := p.Topic.Settings(); err == nil && !syncsEachBatch(s) { // or the replica has synced
+	if s := p.Settings(); err == nil && !syncsEachBatch(s) { // or the replica has synced
 		err = p.flushByCount(s, p.Log.LogEnd())
 	}
 	return err

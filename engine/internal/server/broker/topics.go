@@ -146,10 +146,9 @@ func (b *Broker) alterTopic(t *meta.Topic, overrides []meta.Override) error {
 		return err
 	}
 	t.Alter(overrides, settings)
-	b.flushTimer.wake()
 	for _, m := range t.Partitions() {
 		// With has checked the ranges, so this does not fail.
-		err = errors.Join(err, b.Partition(m.ID()).Log.Reconfigure(b.logConfig(m)))
+		err = errors.Join(err, b.Partition(m.ID()).Reconfigure(t.Settings()))
 	}
 	return err
 }

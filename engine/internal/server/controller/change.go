@@ -20,6 +20,7 @@ const (
 	LeaderRequest     Cause = "leader-request" // AlterPartition
 	PreferredElection Cause = "preferred-election"
 	UncleanElection   Cause = "unclean-election"
+	MinISRChanged     Cause = "min-isr-changed" // which empties the ELR
 )
 
 // Source is where an election has found the leader.

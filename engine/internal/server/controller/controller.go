@@ -1,5 +1,6 @@
 // Package controller is a cluster's only controller, as a state machine. It registers and fences
 // brokers (this file), and decides who leads each partition and who is in sync (partition.go).
+// topic.go changes a topic's settings.
 //
 // It has no clock or network. Its driver passes requests in, calls Poll when NextDeadline has
 // passed, and carries each new Image to the brokers.
@@ -33,6 +34,7 @@ type Image struct {
 	Version    int
 	Brokers    []Broker
 	Partitions map[*meta.Partition]meta.Leadership
+	Settings   map[*meta.Partition]*meta.Settings // of each partition's topic
 }
 
 // Controller changes the Leadership of a cluster's partitions.
@@ -46,6 +48,7 @@ type Controller struct {
 	// A restart forgets these.
 	heardMs                  []int64 // by broker
 	activatedMs, rebalanceMs int64
+	uncleanCheckMs           int64
 }
 
 // New returns the controller of a cluster whose brokers are all active, in incarnation 0. observe
@@ -63,15 +66,22 @@ func (c *Controller) Activate(nowMs int64) {
 	c.heardMs = slices.Repeat([]int64{nowMs}, len(c.brokers))
 	c.activatedMs, c.rebalanceMs = nowMs, math.MaxInt64
 	c.scheduleRebalance(nowMs)
+	c.scheduleUncleanCheck(nowMs)
 }
 
 // Image returns the metadata as it is now.
 func (c *Controller) Image() *Image {
 	if c.image == nil {
 		c.version++
-		c.image = &Image{c.version, slices.Clone(c.brokers), map[*meta.Partition]meta.Leadership{}}
+		c.image = &Image{
+			Version:    c.version,
+			Brokers:    slices.Clone(c.brokers),
+			Partitions: map[*meta.Partition]meta.Leadership{},
+			Settings:   map[*meta.Partition]*meta.Settings{},
+		}
 		for _, p := range c.metadata.Partitions() {
 			c.image.Partitions[p] = p.Leadership
+			c.image.Settings[p] = p.Topic.Settings()
 		}
 	}
 	return c.image
@@ -158,11 +168,12 @@ func (c *Controller) nextToFence() (first replica.ID, atMs int64) {
 // NextDeadline returns when Poll has something to do, or math.MaxInt64.
 func (c *Controller) NextDeadline() int64 {
 	_, fenceMs := c.nextToFence()
-	return min(fenceMs, c.rebalanceMs)
+	return min(fenceMs, c.rebalanceMs, c.uncleanCheckMs)
 }
 
 // Poll fences the brokers whose sessions have expired. It takes them one by one, so a dead one may
-// be elected in between. Every five minutes, it moves leadership back to the preferred replicas.
+// be elected in between. Every five minutes, it moves leadership back to the preferred replicas,
+// and holds the unclean elections that topics allow.
 //
 // Source: ReplicationControlManager.maybeFenceOneStaleBroker and maybeBalancePartitionLeaders,
 // 4.1.0.
@@ -170,6 +181,9 @@ func (c *Controller) Poll(nowMs int64) {
 	for id, atMs := c.nextToFence(); atMs <= nowMs; id, atMs = c.nextToFence() {
 		c.brokers[id].Fenced = true
 		c.brokerChanged(id, Fenced)
+	}
+	if nowMs >= c.uncleanCheckMs {
+		c.electUncleanLeaders()
 	}
 	if nowMs >= c.rebalanceMs {
 		for _, p := range c.metadata.Partitions() {

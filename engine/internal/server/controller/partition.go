@@ -72,6 +72,10 @@ func (c *Controller) Elect(p *meta.Partition, unclean bool) kerr.Code {
 func (c *Controller) brokerChanged(id replica.ID, cause Cause) {
 	c.record(Change{Cause: cause, Broker: id})
 	for _, p := range c.metadata.Partitions() {
+		mayAffectElection := cause == Unfenced || (p.ISR | p.ELR).Has(id)
+		if p.Leader == meta.NoLeader && !mayAffectElection {
+			continue
+		}
 		isr := p.ISR
 		if cause != Unfenced {
 			isr &^= replica.Of(id)
@@ -144,7 +148,8 @@ func (c *Controller) choose(p *meta.Partition, l meta.Leadership,
 		candidates, source = l.LastKnown, FromLastKnown
 	}
 	candidates &= c.Active()
-	if candidates == 0 && (cause == UncleanElection || p.Topic.Settings().UncleanElection) {
+	topicAllowsUnclean := p.Topic.Settings().UncleanElection && cause != PreferredElection
+	if candidates == 0 && (cause == UncleanElection || topicAllowsUnclean) {
 		candidates, source = c.Active(), FromAny
 	}
 	switch first := c.firstOf(p, candidates); {

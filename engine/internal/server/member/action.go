@@ -37,6 +37,12 @@ func (u UpdateRoles) RoleOf(p *meta.Partition, known meta.Leadership) (meta.Lead
 	return latest, exists && latest.PartitionEpoch > known.PartitionEpoch
 }
 
+// SettingsOf returns the settings of a partition's topic, and whether they replace the known ones.
+func (u UpdateRoles) SettingsOf(p *meta.Partition, known *meta.Settings) (*meta.Settings, bool) {
+	latest, exists := u.image.Settings[p]
+	return latest, exists && latest != known
+}
+
 // SendProposal is a request for controller.Controller.AlterPartition. The driver must later call
 // either ProposalAnswered or ProposalLost.
 type SendProposal struct{ Proposal *Proposal }

@@ -99,7 +99,7 @@ func TestOnlyNewerMetadataChangesARole(t *testing.T) {
 	}
 }
 
-func TestTheCleanerRunsAtLeastAsOftenAsRetention(t *testing.T) {
+func TestTheCleanerDoesNotFollowTheRetentionInterval(t *testing.T) {
 	for _, test := range []struct {
 		settings meta.Settings
 		want     TaskIntervals

@@ -15,6 +15,12 @@ const (
 	expirationIntervalMs = 600_000 // producer.id.expiration.check.interval.ms
 )
 
+// FirstRetentionMs is how long after its start a broker first checks retention, whatever the
+// interval.
+//
+// Source: LogManager.startup and log.initial.task.delay.ms, 4.1.0.
+const FirstRetentionMs = 30_000
+
 // TaskIntervals says how often a broker runs each background task on its replicas.
 type TaskIntervals struct {
 	CheckLagMs        int64 // a leader proposes to remove the followers that are out of sync
@@ -27,12 +33,11 @@ type TaskIntervals struct {
 // IntervalsFor returns the intervals of a broker with these settings.
 func IntervalsFor(s *meta.Settings) TaskIntervals {
 	maxLagMs := cmp.Or(s.ReplicaLagTimeMaxMs, replica.DefaultLagTimeMaxMs)
-	retentionMs := cmp.Or(s.CleanIntervalMs, retentionIntervalMs)
 	return TaskIntervals{
 		CheckLagMs:        max(maxLagMs/2, 1),
 		CheckpointMs:      checkpointIntervalMs,
-		RetentionMs:       retentionMs,
-		CompactionMs:      min(cleanerIntervalMs, retentionMs),
+		RetentionMs:       cmp.Or(s.CleanIntervalMs, retentionIntervalMs),
+		CompactionMs:      cleanerIntervalMs,
 		ExpireProducersMs: expirationIntervalMs,
 	}
 }

@@ -185,6 +185,27 @@ func (c *Cluster) AddPartitions(t *Topic, added []*Partition) {
 	c.listPartitions()
 }
 
+// AlterTopic sets some overrides of a topic, and keeps its others. It returns those that are new or
+// have a new value.
+//
+// Errors: those of Settings.With; nothing has changed then.
+func (c *Cluster) AlterTopic(t *Topic, given []Override) (changed []Override, _ error) {
+	all := slices.Clone(t.Overrides())
+	for _, o := range given {
+		if !slices.Contains(all, o) {
+			all = slices.DeleteFunc(all, func(old Override) bool { return old.Name == o.Name })
+			all = append(all, o)
+			changed = append(changed, o)
+		}
+	}
+	settings, err := c.Settings.With(all)
+	if err != nil {
+		return nil, err
+	}
+	t.Alter(all, settings)
+	return changed, nil
+}
+
 // Remove forgets a topic.
 func (c *Cluster) Remove(t *Topic) {
 	c.mu.Lock()

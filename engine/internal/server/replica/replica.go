@@ -113,6 +113,12 @@ type Replica struct {
 // New returns a replica. Load or LeadAlone must be called before it is used.
 func New(cfg Config, host Host) *Replica { return &Replica{cfg: cfg, host: host} }
 
+// Reconfigure replaces Config.MinISR and Host.SkipSync, which follow from the topic's settings.
+func (r *Replica) Reconfigure(minISR int, skipSync bool) {
+	r.cfg.MinISR = minISR
+	r.host.SkipSync = skipSync
+}
+
 // Load restores the log start offset, the high watermark and the epoch cache of a log that has just
 // been opened. A crash may have left the log shorter than its checkpoints say. One that ends below
 // its log start offset is emptied, torn tail included, and restarts there.
