@@ -104,8 +104,9 @@ type LoopSettings struct {
 	CommitsBefore bool  // without auto-commit: ahead of each poll's work, instead of after it
 
 	// Unless OnError is empty, processing a record with the value FailOn throws.
-	FailOn  string
-	OnError ErrorPolicy
+	FailsOnTombstone bool // the value is null
+	FailOn           string
+	OnError          ErrorPolicy
 }
 
 // The events of a consumer's loop, which only Kafka mode has.

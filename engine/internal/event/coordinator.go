@@ -28,7 +28,7 @@ type (
 	// even if the consumer has been told that it failed, or has ended.
 	OffsetsStored struct {
 		GroupOffsets
-		Consumer Consumer
+		Consumer Consumer // zero for the commit of an OffsetsReset
 	}
 
 	// CoordinatorFound is a consumer having connected to the broker that it takes for the coordinator.

@@ -28,6 +28,7 @@ type Group struct {
 	Name       string
 	State      group.State
 	Generation int32
+	Protocol   string // the assignor that the members have chosen, where Members are listed
 	Leader     Consumer
 	Members    []Share // by ID
 }
@@ -150,7 +151,7 @@ type (
 		Partitions []string
 		Offsets    []int64   // -1 for none
 		Unstable   []bool    // for each partition: UNSTABLE_OFFSET_COMMIT
-		Err        kerr.Code // of a fault rule; there are no offsets then
+		Err        kerr.Code // there are no offsets then
 	}
 
 	// Commit stores a consumer's positions. All are accepted, or none.

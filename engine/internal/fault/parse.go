@@ -26,6 +26,7 @@ var Simulated = []API{
 	{Name: "OffsetForLeaderEpoch", Topics: true},
 	{Name: "Metadata", Topics: true},
 	{Name: "InitProducerId"},
+	{Name: "FindCoordinator", Groups: true},
 	{Name: "JoinGroup", Groups: true},
 	{Name: "SyncGroup", Groups: true},
 	{Name: "Heartbeat", Groups: true},

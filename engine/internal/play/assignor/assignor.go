@@ -23,8 +23,16 @@ const (
 // Names lists the assignors, the default first.
 var Names = []string{Range, RoundRobin, CooperativeSticky}
 
-// IsCooperative reports whether members keep their partitions while the group rebalances.
-func IsCooperative(name string) bool { return name == CooperativeSticky }
+// IsCooperative reports whether a member keeps its partitions while the group rebalances. That
+// needs all of its assignors, which commas separate, to be cooperative, whichever the group chooses.
+func IsCooperative(names string) bool {
+	for name := range strings.SplitSeq(names, ",") {
+		if name != CooperativeSticky {
+			return false
+		}
+	}
+	return true
+}
 
 // Member is a member of a group, as JoinGroup shows it to the leader.
 type Member struct {

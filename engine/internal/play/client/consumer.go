@@ -38,20 +38,13 @@ type Consumer struct {
 	LastPollMs       int64
 	NextAutoCommitMs int64
 
-	mode        Mode
-	cluster     *sim.Cluster
-	coordinator *sim.Coordinator
+	mode    Mode
+	cluster *sim.Cluster
 }
 
 // StartConsumer numbers a consumer's run, and reports its start. It has no topic yet, and a member
 // has not joined.
-//
-// Errors: only failures of the simulation.
-func (p *Pool) StartConsumer(e event.ConsumerStarted, mode Mode) (*Consumer, error) {
-	coordinator, err := p.cluster.StartCoordinator()
-	if err != nil {
-		return nil, err
-	}
+func (p *Pool) StartConsumer(e event.ConsumerStarted, mode Mode) *Consumer {
 	p.consumers++
 	e.Run = p.consumers
 	p.cluster.Emit(nil, e)
@@ -60,12 +53,11 @@ func (p *Pool) StartConsumer(e event.ConsumerStarted, mode Mode) (*Consumer, err
 		Positions:       map[*meta.Partition]int64{},
 		mode:            mode,
 		cluster:         p.cluster,
-		coordinator:     coordinator,
 	}
 	if e.IsMember {
 		c.Member = startMember(c)
 	}
-	return c, nil
+	return c
 }
 
 // Self returns the name and the number by which events refer to this run.

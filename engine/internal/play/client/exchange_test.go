@@ -13,18 +13,16 @@ import (
 
 // fakeMode implements client.Mode. It treats every request alike, and records the outcomes.
 type fakeMode struct {
-	plan     client.Exchange
-	outcomes []kerr.Code
+	coordinator *sim.Coordinator
+	plan        client.Delivery
+	outcomes    []kerr.Code
 }
 
-func (m *fakeMode) PlanExchange(api string) client.Exchange {
-	x := m.plan
-	x.API = api
-	return x
-}
-
-func (m *fakeMode) ExchangeEnded(_ client.Exchange, outcome kerr.Code) {
-	m.outcomes = append(m.outcomes, outcome)
+func (m *fakeMode) Send(x *client.Exchange) {
+	x.Deliver(m.coordinator, m.plan, func(outcome kerr.Code) {
+		m.outcomes = append(m.outcomes, outcome)
+		x.End(outcome)
+	})
 }
 
 func (*fakeMode) PartitionsGivenUp([]*meta.Partition) {}
@@ -52,12 +50,13 @@ func newFixture(t *testing.T) *fixture {
 		Topic:    sim.Topic,
 		Settings: client.DefaultSettings(cfg.Settings.Consumers),
 	}
-	consumer, err := client.NewPool(cluster).StartConsumer(started, &f.mode)
+	coordinator, err := cluster.StartCoordinator()
 	if err != nil {
 		t.Fatal(err)
 	}
-	f.coordinator = cluster.Coordinator()
-	f.member = consumer.Member
+	f.coordinator = coordinator
+	f.mode.coordinator = coordinator
+	f.member = client.NewPool(cluster).StartConsumer(started, &f.mode).Member
 	return f
 }
 
@@ -86,7 +85,7 @@ func (f *fixture) rebalance(t *testing.T) {
 
 // exchangeCase is a plan for a request, and what must follow from it.
 type exchangeCase struct {
-	plan         client.Exchange
+	plan         client.Delivery
 	outcome      kerr.Code
 	messages     []event.Fate // of the request, and of the response if there is one
 	isCarriedOut bool
@@ -98,18 +97,18 @@ var exchangeCases = map[string]exchangeCase{
 		isCarriedOut: true,
 	},
 	"a dropped request": {
-		plan:     client.Exchange{Request: event.Dropped, Refusal: client.NetworkException},
+		plan:     client.Delivery{Request: event.Dropped, Refusal: client.NetworkException},
 		outcome:  client.NetworkException,
 		messages: []event.Fate{event.Dropped},
 	},
 	"a dropped response": {
-		plan:         client.Exchange{Response: event.Dropped},
+		plan:         client.Delivery{Response: event.Dropped},
 		outcome:      client.NetworkException,
 		messages:     []event.Fate{event.Delivered, event.Dropped},
 		isCarriedOut: true,
 	},
 	"a refusal": {
-		plan:     client.Exchange{Refusal: kerr.RebalanceInProgress},
+		plan:     client.Delivery{Refusal: kerr.RebalanceInProgress},
 		outcome:  kerr.RebalanceInProgress,
 		messages: []event.Fate{event.Delivered, event.Delivered},
 	},
@@ -139,7 +138,10 @@ func TestACommitIsStoredUnlessItsRequestIsDroppedOrRefused(t *testing.T) {
 			f.rebalance(t)
 			p := f.member.Owned[0]
 			f.member.SetPosition(p, event.Positioned{Offset: 7})
-			outcome := f.member.SendCommit(c.plan, f.member.NewCommit(f.member.Owned, false))
+			f.mode.plan = c.plan
+			var outcome kerr.Code
+			commit := f.member.NewCommit(f.member.Owned, false)
+			f.member.SendCommit(commit, func(code kerr.Code, _ bool) { outcome = code })
 
 			f.checkExchange(t, outcome, c)
 			isStored := f.coordinator.Committed("g", p).Offset == 7
@@ -173,11 +175,8 @@ func TestAJoinAddsTheMemberUnlessItsRequestIsDroppedOrRefused(t *testing.T) {
 func TestARoutineHeartbeatLeavesNoEvent(t *testing.T) {
 	f := newFixture(t)
 	f.rebalance(t)
-	outcome, isNews := f.member.Heartbeat()
-	if outcome != kerr.None || isNews {
-		t.Errorf("got %v, and isNews is %t", outcome, isNews)
-	}
-	if f.events != nil || f.mode.outcomes != nil {
+	f.member.Heartbeat(func(outcome kerr.Code) { t.Errorf("%v counts as news", outcome) })
+	if f.events != nil || !slices.Equal(f.mode.outcomes, []kerr.Code{kerr.None}) {
 		t.Errorf("got the events %v, and the mode got %v", f.events, f.mode.outcomes)
 	}
 }
@@ -185,8 +184,13 @@ func TestARoutineHeartbeatLeavesNoEvent(t *testing.T) {
 func TestAHeartbeatWithAFaultIsReportedEvenIfItSucceeds(t *testing.T) {
 	f := newFixture(t)
 	f.rebalance(t)
-	f.mode.plan = client.Exchange{DelayMs: 100, HasFault: true}
-	outcome, isNews := f.member.Heartbeat()
+	f.mode.plan = client.Delivery{HasFault: true}
+	var outcome kerr.Code
+	isNews := false
+	f.member.Heartbeat(func(code kerr.Code) {
+		outcome = code
+		isNews = true
+	})
 	if !isNews {
 		t.Error("the heartbeat counts as routine")
 	}

@@ -2,6 +2,7 @@ package client
 
 import (
 	"slices"
+	"strings"
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
@@ -70,22 +71,27 @@ func (m *Member) PrepareJoin() {
 //
 // Differs from Kafka: a dynamic member learns its id at once, and not by MEMBER_ID_REQUIRED.
 func (m *Member) SendJoin(reason event.JoinReason) {
-	protocol := group.Protocol{Name: m.Settings.Assignor, Metadata: m.encodeSubscription()}
+	subscription := m.encodeSubscription()
+	var protocols []group.Protocol
+	for name := range strings.SplitSeq(m.Settings.Assignor, ",") {
+		protocols = append(protocols, group.Protocol{Name: name, Metadata: subscription})
+	}
 	req := &group.Join{
 		Identity:           m.Identity(),
 		ClientID:           m.Name,
 		Reason:             string(reason),
 		CanSkipAssignment:  true,
 		ProtocolType:       kafkafmt.ConsumerProtocol,
-		Protocols:          []group.Protocol{protocol},
+		Protocols:          protocols,
 		SessionTimeoutMs:   int32(m.Settings.SessionTimeoutMs),
 		RebalanceTimeoutMs: int32(m.Settings.MaxPollIntervalMs),
 	}
 	body := event.JoinGroup{Member: m.Self(), Reason: reason, Owned: sim.PartitionNames(m.Owned)}
 	m.State = event.InJoin
 	m.assignedCounts = nil
+	m.mustJoinAgain = false
 
-	m.sendAndWait("JoinGroup", body, func(refusal error, respond responder) {
+	m.sendAndWait(JoinGroupAPI, body, func(at *sim.Coordinator, refusal error, respond responder) {
 		req.Done = func() {
 			body.Generation = req.Result.Generation
 			body.SkipAssignment = req.Result.SkipAssignment
@@ -96,7 +102,7 @@ func (m *Member) SendJoin(reason event.JoinReason) {
 			req.Deliver(refusal)
 			return
 		}
-		newID := m.coordinator.Join(m.Self(), req)
+		newID := at.Join(m.Self(), req)
 		if newID != "" && m.InstanceID == "" {
 			m.ID = newID
 		}
@@ -127,9 +133,9 @@ func (m *Member) SendSync(joined *group.JoinResult, count PartitionCounter) {
 		req.Assignments, body.Plan = m.assign(joined, count)
 	}
 
-	m.sendAndWait("SyncGroup", body, func(refusal error, respond responder) {
+	m.sendAndWait(SyncGroupAPI, body, func(at *sim.Coordinator, refusal error, respond responder) {
 		req.Done = func() {
-			assigned := m.coordinator.PartitionsIn(req.Result.Assignment)
+			assigned := m.cluster.PartitionsIn(req.Result.Assignment)
 			body.Assigned = sim.PartitionNames(assigned)
 			body.Err = kerr.CodeOf(req.Result.Err)
 			respond(body, Response{Err: body.Err, Assigned: assigned})
@@ -138,7 +144,7 @@ func (m *Member) SendSync(joined *group.JoinResult, count PartitionCounter) {
 			req.Deliver(refusal)
 			return
 		}
-		m.coordinator.Groups().Sync(req)
+		at.Groups().Sync(req)
 	})
 }
 
@@ -167,7 +173,7 @@ func (m *Member) assign(joined *group.JoinResult,
 		encoded[other.ID] = kafkafmt.EncodeAssignment(assigned[other.ID])
 		shares = append(shares, group.Member{ID: other.ID, Assignment: encoded[other.ID]})
 	}
-	plan = m.coordinator.Shares(shares)
+	plan = m.cluster.Shares(shares)
 	m.emit(event.MemberEvent{Kind: event.Planned, Plan: plan})
 	return encoded, plan
 }
@@ -179,6 +185,9 @@ func (m *Member) TakeAssignment(assigned []*meta.Partition) (added []*meta.Parti
 	m.State = event.Stable
 	m.JoinReason = ""
 	m.isPrepared = false
+	if m.mustJoinAgain {
+		m.JoinReason = event.JoinRebalance
+	}
 
 	isOfOtherTopic := func(p *meta.Partition) bool { return p.Topic.Name != m.Topic }
 	if slices.ContainsFunc(assigned, isOfOtherTopic) {
@@ -209,30 +218,42 @@ type responder func(body any, r Response)
 
 // sendAndWait sends a request that the coordinator may keep waiting. handle passes it to the
 // coordinator, unless it gets a refusal to answer it with.
-func (m *Member) sendAndWait(api string, body any, handle func(refusal error, respond responder)) {
+func (m *Member) sendAndWait(api string, body any,
+	handle func(at *sim.Coordinator, refusal error, respond responder)) {
 	m.reportState()
 	m.isWaiting = true
-	x := m.mode.PlanExchange(api)
-	sent := m.reportRequest(x, body)
-	refusal := fault.Injected(x.Refusal)
-	deliver := func(report func(event.Fate, any)) {
-		handle(refusal, func(body any, r Response) {
-			r.Err = m.endExchange(x, report, body, r.Err)
-			m.response = &r
+	var response Response
+	x := m.newExchange(api)
+	respond := func(body any, r Response) {
+		response = r
+		x.respond(body, r.Err)
+	}
+	x.serve = func(at *sim.Coordinator) {
+		x.reportRequest(body)
+		if x.delivery.Refusal != kerr.None {
+			handle(at, fault.Injected(x.delivery.Refusal), respond)
+			return
+		}
+		at.Await(x.sent, func(answered func()) {
+			handle(at, nil, func(body any, r Response) {
+				answered()
+				respond(body, r)
+			})
 		})
 	}
-	if refusal != nil {
-		deliver(sent.Respond)
-	} else {
-		m.coordinator.Await(sent, deliver)
+	x.done = func(outcome kerr.Code) {
+		m.response = &Response{Err: outcome, Joined: response.Joined, Assigned: response.Assigned}
 	}
+	m.mode.Send(x)
 }
 
 // IsWaiting reports whether the member has sent a request whose response it has yet to Receive.
 func (m *Member) IsWaiting() bool { return m.isWaiting }
 
-// HasResponse reports whether that response has arrived.
-func (m *Member) HasResponse() bool { return m.response != nil }
+// HasSynced reports whether the member's assignment has arrived, and waits for Receive.
+func (m *Member) HasSynced() bool {
+	return m.State == event.InSync && m.response != nil && m.response.Err == kerr.None
+}
 
 // Receive returns the response that the member has waited for, or nil. The wait counts as time
 // inside a poll.

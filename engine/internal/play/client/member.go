@@ -25,6 +25,8 @@ type Member struct {
 	isWaiting  bool      // it has sent a JoinGroup or a SyncGroup, and has not received the response
 	response   *Response // that has arrived, until Receive
 
+	mustJoinAgain bool // another rebalance has begun before TakeAssignment
+
 	// If it is the group's leader: how many partitions of each topic it has assigned.
 	assignedCounts map[string]int
 }
@@ -76,24 +78,51 @@ func (m *Member) SetFrozen(frozen bool) {
 	}
 }
 
-// Heartbeat sends a heartbeat. If its outcome is news to the member, Heartbeat reports the two
-// messages, and the caller must pass the outcome to HandleError. A routine one leaves no event.
-func (m *Member) Heartbeat() (outcome kerr.Code, isNews bool) {
+// Heartbeat sends a heartbeat. If its outcome is news to the member, the two messages are reported
+// and onNews is called, which must pass the outcome to HandleError. A routine one leaves no event.
+func (m *Member) Heartbeat(onNews func(outcome kerr.Code)) {
 	m.cluster.Spend(sim.HeartbeatOperations)
-	x := m.mode.PlanExchange("Heartbeat")
-	code := x.Refusal
-	if code == kerr.None {
-		code = kerr.CodeOf(m.coordinator.Groups().Heartbeat(m.Identity(), m.Generation))
-	}
-	isKnownRebalance := code == kerr.RebalanceInProgress && m.JoinReason != ""
-	if !x.HasFault && (code == kerr.None || isKnownRebalance) {
-		return code, false
-	}
+	identity := m.Identity()
 	body := event.Heartbeat{Member: m.Self(), Generation: m.Generation}
-	sent := m.reportRequest(x, body)
-	body.Err = code
-	return m.endExchange(x, sent.Respond, body, code), true
+	x := m.newExchange(HeartbeatAPI)
+	x.serve = func(at *sim.Coordinator) {
+		request := func() error { return at.Groups().Heartbeat(identity, body.Generation) }
+		x.carryOut(at, request, func(code kerr.Code) {
+			isKnownRebalance := code == kerr.RebalanceInProgress && m.knowsOfRebalance()
+			if !x.delivery.HasFault && (code == kerr.None || isKnownRebalance) {
+				x.respondQuietly(code)
+				return
+			}
+			x.reportRequest(body)
+			body.Err = code
+			x.respond(body, code)
+		})
+	}
+	x.done = func(outcome kerr.Code) {
+		if !x.isRoutine && m.IsStillIn(body.Generation) {
+			onNews(outcome)
+		}
+	}
+	m.mode.Send(x)
 }
+
+// IsStillIn reports whether the member is in the generation in which it has sent a request. If it
+// is not, the response says nothing about its membership.
+func (m *Member) IsStillIn(generation int32) bool {
+	return m.InGeneration() && m.Generation == generation
+}
+
+// knowsOfRebalance reports whether REBALANCE_IN_PROGRESS would leave the member's plans as they are.
+func (m *Member) knowsOfRebalance() bool {
+	if m.isBusyWithAssignmentPending() {
+		return m.mustJoinAgain
+	}
+	return m.JoinReason != ""
+}
+
+// isBusyWithAssignmentPending reports whether a rebalance is over, although the application has yet
+// to poll for its result. Any rebalance that the member hears of is then the next one.
+func (m *Member) isBusyWithAssignmentPending() bool { return m.HasSynced() && len(m.Polled) > 0 }
 
 // HandleError acts on the outcome of any request to the coordinator. It returns false for an error
 // that says nothing about the membership, which it leaves to the caller.
@@ -102,6 +131,7 @@ func (m *Member) HandleError(code kerr.Code) (handled bool) {
 	case kerr.None:
 	case kerr.RebalanceInProgress:
 		m.JoinReason = event.JoinRebalance
+		m.mustJoinAgain = m.mustJoinAgain || m.isBusyWithAssignmentPending()
 		m.reportState()
 	case kerr.UnknownMemberID:
 		m.ID = ""
@@ -162,18 +192,27 @@ func (m *Member) end(state event.MemberState, e event.MemberEvent) {
 // leave sends LeaveGroup, unless the member is static or knows that it is out of the group.
 func (m *Member) leave(body event.LeaveGroup) {
 	if m.InstanceID == "" && m.State != event.Unjoined && m.ID != "" {
-		x := m.mode.PlanExchange("LeaveGroup")
-		sent := m.reportRequest(x, body)
-		body.Err = x.Refusal
-		if body.Err == kerr.None {
-			leavers := []group.Leaver{{MemberID: m.ID}}
-			m.coordinator.Fail(m.coordinator.Groups().Leave(m.Group, leavers))
-			body.Err = kerr.CodeOf(leavers[0].Err)
-		}
-		m.endExchange(x, sent.Respond, body, body.Err)
+		m.sendLeave(body)
 	}
 	m.ID = ""
 	m.forgetGeneration()
+}
+
+func (m *Member) sendLeave(body event.LeaveGroup) {
+	leavers := []group.Leaver{{MemberID: m.ID}}
+	x := m.newExchange(LeaveGroupAPI)
+	x.serve = func(at *sim.Coordinator) {
+		x.reportRequest(body)
+		request := func() error {
+			at.Fail(at.Groups().Leave(m.Group, leavers))
+			return leavers[0].Err
+		}
+		x.carryOut(at, request, func(code kerr.Code) {
+			body.Err = code
+			x.respond(body, code)
+		})
+	}
+	m.mode.Send(x)
 }
 
 func (m *Member) forgetGeneration() {

@@ -21,44 +21,65 @@ type CommittedOffset struct {
 	IsUnstable bool
 }
 
-// FetchCommitted asks the coordinator for the group's offsets. After an error it returns none.
-func (c *Consumer) FetchCommitted(partitions []*meta.Partition) ([]CommittedOffset, kerr.Code) {
+// FetchCommitted asks the coordinator for the group's offsets. After an error, done gets none.
+func (c *Consumer) FetchCommitted(partitions []*meta.Partition,
+	done func([]CommittedOffset, kerr.Code)) {
 	body := event.OffsetFetch{Group: c.Group, Partitions: sim.PartitionNames(partitions)}
-	x := c.mode.PlanExchange("OffsetFetch")
-	sent := c.reportRequest(x, body)
-
-	var all []CommittedOffset
-	for _, p := range partitions {
-		stored := c.coordinator.Committed(c.Group, p)
-		found := CommittedOffset{
-			Partition:   p,
-			Offset:      stored.Offset,
-			LeaderEpoch: stored.LeaderEpoch,
-			IsUnstable:  stored.Pending && (c.IsMember || c.ReadCommitted),
+	found := make([]CommittedOffset, len(partitions))
+	x := c.newExchange(OffsetFetchAPI)
+	x.serve = func(at *sim.Coordinator) {
+		x.reportRequest(body)
+		request := func() error {
+			for i, p := range partitions {
+				found[i] = c.lookUpOffset(at, p)
+			}
+			return nil
 		}
-		if found.IsUnstable || x.Refusal != kerr.None {
-			found.Offset = -1
-		}
-		all = append(all, found)
-		body.Offsets = append(body.Offsets, found.Offset)
-		body.Unstable = append(body.Unstable, found.IsUnstable)
-		if !c.IsMember { // this cost bounds how often a script can start such a consumer
-			c.coordinator.SpendOnLog()
+		x.carryOut(at, request, func(code kerr.Code) {
+			for _, committed := range found {
+				if code != kerr.None {
+					committed.Offset = -1
+				}
+				body.Offsets = append(body.Offsets, committed.Offset)
+				body.Unstable = append(body.Unstable, committed.IsUnstable)
+			}
+			body.Err = code
+			x.respond(body, code)
+		})
+	}
+	x.done = func(outcome kerr.Code) {
+		if outcome != kerr.None {
+			done(nil, outcome)
+		} else {
+			done(found, kerr.None)
 		}
 	}
+	c.mode.Send(x)
+}
 
-	body.Err = x.Refusal
-	outcome := c.endExchange(x, sent.Respond, body, body.Err)
-	if outcome != kerr.None {
-		return nil, outcome
+func (c *Consumer) lookUpOffset(at *sim.Coordinator, p *meta.Partition) CommittedOffset {
+	stored := at.Committed(c.Group, p)
+	found := CommittedOffset{
+		Partition:   p,
+		Offset:      stored.Offset,
+		LeaderEpoch: stored.LeaderEpoch,
+		IsUnstable:  stored.Pending && (c.IsMember || c.ReadCommitted),
 	}
-	return all, kerr.None
+	if found.IsUnstable {
+		found.Offset = -1
+	}
+	if !c.IsMember && at.Node == nil { // this cost bounds how often step mode starts such a consumer
+		at.SpendOnLog()
+	}
+	return found
 }
 
 // Commit is an OffsetCommit request that has not been sent.
 type Commit struct {
 	Request group.Commit
 	Event   event.Commit
+
+	SkipIfUnchanged bool // see skipIfUnchanged
 }
 
 // NewCommit returns a commit of the positions in some partitions, without their leader epochs.
@@ -83,19 +104,52 @@ func (c *Consumer) NewCommit(partitions []*meta.Partition, isAuto bool) Commit {
 	return Commit{Request: req, Event: e}
 }
 
-// SendCommit sends a commit of at least one partition, and returns the outcome that the consumer
+// SendCommit sends a commit of at least one partition. done gets the outcome that the consumer
 // sees.
-func (c *Consumer) SendCommit(x Exchange, commit Commit) kerr.Code {
+func (c *Consumer) SendCommit(commit Commit, done func(outcome kerr.Code, wasSkipped bool)) {
 	e := commit.Event
-	sent := c.reportRequest(x, e)
-	e.Err = x.Refusal
-	if e.Err == kerr.None {
-		e.LogOffset = c.coordinator.Groups().Commit(&commit.Request)
-		e.Err = kerr.CodeOf(commit.Request.Offsets[0].Err)
+	e.Err = NetworkException // unless the coordinator answers
+	x := c.newExchange(OffsetCommitAPI)
+	x.serve = func(at *sim.Coordinator) {
+		if commit.SkipIfUnchanged && !x.delivery.HasFault {
+			skipped := c.skipIfUnchanged(at, &commit.Request)
+			if skipped {
+				x.respondQuietly(kerr.None)
+				return
+			}
+		}
+		x.reportRequest(commit.Event)
+		request := func() error {
+			e.LogOffset = at.Commit(c.Self(), &commit.Request)
+			return commit.Request.Offsets[0].Err
+		}
+		x.carryOut(at, request, func(code kerr.Code) {
+			e.Err = code
+			x.respond(e, code)
+		})
 	}
-	outcome := c.endExchange(x, sent.Respond, e, e.Err)
-	c.cluster.Emit(nil, event.Committed{Commit: e, Sent: true})
-	return outcome
+	x.done = func(outcome kerr.Code) {
+		if !x.isRoutine {
+			c.cluster.Emit(nil, event.Committed{Commit: e, Sent: true})
+		}
+		done(outcome, x.isRoutine)
+	}
+	c.mode.Send(x)
+}
+
+// skipIfUnchanged reports whether a commit would do no more than keep a member's session alive. If
+// so, it renews the session without an event, so that an idle consumer costs little.
+//
+// Differs from Kafka: there such a commit is stored like any other.
+func (c *Consumer) skipIfUnchanged(at *sim.Coordinator, req *group.Commit) bool {
+	if !at.Groups().IsReplicated() || !at.Holds(c.Group, req.Offsets) {
+		return false
+	}
+	if !c.IsMember { // nothing but its commits keeps such a consumer's offsets from expiring
+		return c.cluster.Metadata().Settings.Groups.OffsetsRetentionMs == 0
+	}
+	code := kerr.CodeOf(at.Groups().Heartbeat(req.Identity, req.Generation))
+	return code == kerr.None || code == kerr.RebalanceInProgress
 }
 
 // CheckCommit reports whether the member sends a commit at all. If it does not, it returns the

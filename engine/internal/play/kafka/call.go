@@ -12,6 +12,7 @@ import (
 type call struct {
 	api      string   // Kafka's name for the request, which fault rules match
 	topics   []string // fault rules match these too
+	group    string   // and this
 	isOneWay bool     // it has no response
 
 	// handler runs when the broker reads the request. It calls reply, at once or later.

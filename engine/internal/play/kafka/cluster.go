@@ -4,12 +4,12 @@
 //	brokers        broker.go, process.go, follower.go, tasks.go
 //	controller     controller.go
 //	connections    connection.go, call.go, fault.go
-//	requests       metadatacall.go, producercalls.go, consumercalls.go
+//	requests       metadatacall.go, producercalls.go, consumercalls.go, groupcalls.go
 //	any client     network.go, peer.go, metadata.go, wakeup.go, errors.go
 //	producer       sender.go, accumulator.go, partitioner.go, producerbatch.go, retry.go,
 //	               idempotence.go; load.go has an application that sends
-//	consumer       loop.go, membership.go, commit.go, positions.go, fetcher.go
-//	coordinator    coordinator.go
+//	consumer       loop.go, membership.go, commit.go, positions.go, fetcher.go, poison.go
+//	coordinator    link.go, directlink.go, brokerlink.go, closer.go; reset.go has an operator's tool
 //
 // Unless a comment says otherwise, an error is a failure of the simulation. What a broker answers
 // is a result, not an error.
@@ -43,7 +43,7 @@ type Cluster struct {
 	loads   *Loads
 	loops   []*Loop // that are running, oldest first
 
-	coordinatorTimer *sim.Timer // see runCoordinator; nil before the first consumer
+	coordinatorTimer *sim.Timer // see runCoordinator; nil before startOwnCoordinator
 }
 
 // New returns a cluster whose controller is up, and whose brokers are down.

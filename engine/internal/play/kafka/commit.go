@@ -11,17 +11,30 @@ import (
 
 // This file has the part of a Loop that commits its positions.
 
-// commitSync makes one attempt at the application's own commit, for which the application waits.
+// awaitedCommit is a commit that the consumer retries until a deadline: the application's own, or
+// the auto-commit before a join.
+type awaitedCommit struct {
+	deadlineMs int64
+	hasWaited  bool // for a response, or for the coordinator to be found
+
+	// Of the latest attempt, until the loop has acted on its outcome.
+	isAttempted, hasOutcome bool
+	outcome                 kerr.Code
+}
+
+// commitSync takes the next step of the application's own commit, for which the application waits.
+//
+// Source: ConsumerCoordinator.commitOffsetsSync, 4.1.0.
 func (l *Loop) commitSync() (progressed bool) {
 	l.blockedUntilMs = l.coordinatorReadyMs
 	if !l.wakeup.dueOrSchedule(l.blockedUntilMs) {
 		return false
 	}
-	outcome := l.commitAll(false)
-	mustRetry := l.awaitCommit(outcome, apiTimeoutMs)
-	l.needsCommit = mustRetry
-	if mustRetry || outcome == kerr.None {
-		return true
+	l.attemptCommit(apiTimeoutMs)
+	outcome, progressed := l.endAttempt()
+	l.needsCommit = l.awaited != nil
+	if l.needsCommit || outcome == kerr.None {
+		return progressed
 	}
 
 	caught := event.ConsumerThrew{Consumer: l.Self(), Err: outcome}
@@ -40,37 +53,57 @@ func (l *Loop) commitSync() (progressed bool) {
 	return true
 }
 
-// awaitCommit blocks the application for the delay and the back-off of the commit that it has just
-// sent. It reports whether to send the commit again. The timeout counts from the first attempt.
-func (l *Loop) awaitCommit(outcome kerr.Code, timeoutMs int64) (mustRetry bool) {
-	nowMs := l.cluster.NowMs()
-	l.blockedUntilMs = l.coordinatorReadyMs
-	if l.commitDeadlineMs == 0 {
-		l.commitDeadlineMs = nowMs + timeoutMs
+// attemptCommit begins the awaited commit, or its next attempt if one is due and the coordinator is
+// known. It reports whether it has sent a request. The timeout counts from the first call.
+func (l *Loop) attemptCommit(timeoutMs int64) (sent bool) {
+	if l.awaited == nil {
+		l.awaited = &awaitedCommit{deadlineMs: l.cluster.NowMs() + timeoutMs}
 	}
-	mustRetry = fault.Retriable(outcome) && nowMs < l.commitDeadlineMs
-	if !mustRetry {
-		l.commitDeadlineMs = 0
+	commit := l.awaited
+	if commit.isAttempted || !l.link.readyOrFind() {
+		return false
 	}
-	return mustRetry
+	commit.isAttempted = true
+	return l.commitAll(func(outcome kerr.Code) {
+		commit.hasOutcome = true
+		commit.outcome = outcome
+	})
 }
 
+// endAttempt returns the outcome of that attempt, or false while the consumer has to wait for it.
+// It blocks the application for any delay and back-off, and clears awaited unless a retry follows.
+func (l *Loop) endAttempt() (outcome kerr.Code, hasEnded bool) {
+	commit := l.awaited
+	outcome = commit.outcome
+	if !commit.hasOutcome {
+		commit.hasWaited = true
+		if !l.wakeup.dueOrSchedule(commit.deadlineMs) {
+			return kerr.None, false
+		}
+		outcome = kerr.RequestTimedOut
+	}
+	l.blockedUntilMs = l.coordinatorReadyMs
+	commit.isAttempted = false
+	commit.hasOutcome = false
+	if !fault.Retriable(outcome) || l.cluster.NowMs() >= commit.deadlineMs {
+		l.awaited = nil
+	}
+	return outcome, true
+}
+
+// isWaitingForCommit reports whether the coordinator is holding up the awaited commit.
+func (l *Loop) isWaitingForCommit() bool { return l.awaited != nil && l.awaited.hasWaited }
+
 // autoCommitIfDue sends the periodic auto-commit, for which the application does not wait. It
-// returns the outcome, or kerr.None if no commit is due.
-func (l *Loop) autoCommitIfDue() (outcome kerr.Code) {
+// reports whether that has failed at once.
+func (l *Loop) autoCommitIfDue() (hasFailed bool) {
 	isRebalancing := l.IsMember && l.Member.JoinReason != ""
-	if !l.AutoCommit || isRebalancing || !l.wakeup.dueOrSchedule(l.coordinatorReadyMs) {
-		return kerr.None
+	if !l.AutoCommit || isRebalancing || !l.mayAskCoordinator() {
+		return false
 	}
 	nowMs := l.cluster.NowMs()
 	if nowMs >= l.NextAutoCommitMs {
-		l.PostponeAutoCommit()
-		outcome = l.autoCommit()
-		readyMs := l.coordinatorReadyMs
-		delaysNextCommit := nowMs < readyMs && l.NextAutoCommitMs <= readyMs
-		if fault.Retriable(outcome) || delaysNextCommit {
-			l.NextAutoCommitMs = readyMs + 1 // the extra millisecond lets other requests go first
-		}
+		hasFailed = l.sendAutoCommit()
 	}
 	// However short the interval is, an idle consumer wakes for it only once in each poll.
 	if l.Settings.AutoCommitIntervalMs < pollTimeoutMs {
@@ -78,76 +111,61 @@ func (l *Loop) autoCommitIfDue() (outcome kerr.Code) {
 	} else {
 		l.wakeup.schedule(l.NextAutoCommitMs)
 	}
-	return outcome
+	return hasFailed
 }
 
-// autoCommit commits now if enable.auto.commit is set, and returns the outcome.
-func (l *Loop) autoCommit() kerr.Code {
-	if !l.AutoCommit {
-		return kerr.None
-	}
-	return l.commitAll(true)
-}
-
-// commitAll commits all the consumer's positions in one request, and returns the outcome.
-func (l *Loop) commitAll(isAuto bool) kerr.Code {
-	commit := l.newCommit(isAuto)
-	if !l.IsMember {
-		if len(commit.Request.Offsets) == 0 {
-			return kerr.None
+func (l *Loop) sendAutoCommit() (hasFailed bool) {
+	l.PostponeAutoCommit()
+	l.commitAll(func(outcome kerr.Code) {
+		hasFailed = outcome != kerr.None
+		readyMs := l.coordinatorReadyMs
+		delaysNextCommit := l.cluster.NowMs() < readyMs && l.NextAutoCommitMs <= readyMs
+		if fault.Retriable(outcome) || delaysNextCommit {
+			l.NextAutoCommitMs = readyMs + 1 // the extra millisecond lets other requests go first
 		}
-		return l.sendCommit(commit)
-	}
+	})
+	return hasFailed
+}
+
+// commitAll commits all the consumer's positions, and reports whether that has needed a request.
+// done gets the outcome, before commitAll returns or in a later turn.
+func (l *Loop) commitAll(done func(kerr.Code)) (sent bool) {
+	commit := l.newCommit()
 	m := l.Member
-	hasSyncedSincePoll := m.State == event.InSync && m.HasResponse()
-	outcome, send := m.CheckCommit(commit, m.State == event.Stable || hasSyncedSincePoll)
-	if !send {
-		return outcome
+	outcome := kerr.None
+	send := len(commit.Request.Offsets) > 0
+	if l.IsMember {
+		outcome, send = m.CheckCommit(commit, m.State == event.Stable || m.HasSynced())
 	}
-	outcome = l.sendCommit(commit)
-	m.HandleError(outcome)
-	return outcome
+	if !send {
+		done(outcome)
+		return false
+	}
+	generation := commit.Request.Generation
+	l.SendCommit(commit, func(outcome kerr.Code, wasSkipped bool) {
+		if !wasSkipped {
+			l.cluster.Spend(sim.WriteOperations)
+		}
+		if l.IsMember && m.IsStillIn(generation) {
+			m.HandleError(outcome)
+		}
+		done(outcome)
+	})
+	return true
 }
 
 // newCommit leaves out the partitions whose positions are being reset or validated.
-func (l *Loop) newCommit(isAuto bool) client.Commit {
+func (l *Loop) newCommit() client.Commit {
 	var partitions []*meta.Partition
 	for _, p := range l.assignment() {
 		if l.cursors[p].isValid() {
 			partitions = append(partitions, p)
 		}
 	}
-	commit := l.NewCommit(partitions, isAuto)
+	commit := l.NewCommit(partitions, l.AutoCommit)
+	commit.SkipIfUnchanged = l.AutoCommit
 	for i, p := range partitions {
 		commit.Request.Offsets[i].LeaderEpoch = l.cursors[p].epoch
 	}
 	return commit
-}
-
-func (l *Loop) sendCommit(commit client.Commit) kerr.Code {
-	x := clientMode{l}.PlanExchange("OffsetCommit")
-	if commit.Event.Auto && !x.HasFault {
-		skipped := l.skipUnchangedCommit(commit)
-		if skipped {
-			return kerr.None
-		}
-	}
-	l.cluster.Spend(sim.WriteOperations)
-	return l.SendCommit(x, commit)
-}
-
-// skipUnchangedCommit reports whether a commit would do no more than keep a member's session alive.
-// If so, it renews the session without an event, so that an idle consumer costs little.
-//
-// Differs from Kafka: there such an auto-commit is stored like any other.
-func (l *Loop) skipUnchangedCommit(commit client.Commit) bool {
-	coordinator := l.cluster.Coordinator()
-	if !coordinator.Holds(l.Group, commit.Request.Offsets) {
-		return false
-	}
-	if !l.IsMember {
-		return true
-	}
-	code := kerr.CodeOf(coordinator.Groups().Heartbeat(l.Member.Identity(), l.Member.Generation))
-	return code == kerr.None || code == kerr.RebalanceInProgress
 }

@@ -128,7 +128,7 @@ func (c *connection) readRequests() error {
 
 // handle applies the fault rules to a request, and runs its handler unless they drop it.
 func (c *connection) handle(req *call) error {
-	hits := c.cluster.intercept(c.client, c.broker.Actor(), req.api, "", req.topics...)
+	hits := c.cluster.intercept(c.client, c.broker.Actor(), req.api, req.group, req.topics...)
 	req.faults = append(req.faults, hits...)
 	if req.faults.Has(fault.DropRequest) {
 		req.reportLost(event.Dropped)

@@ -37,13 +37,18 @@ func (n *controllerNode) report(change controller.Change) {
 		n.cluster.brokers[change.Broker].Emit(event.BrokerChanged{Cause: change.Cause})
 		return
 	}
-	n.cluster.Emit(p, event.PartitionChanged{
+	e := event.PartitionChanged{
 		From:    change.From,
 		To:      p.Leadership,
 		Cause:   change.Cause,
 		Subject: change.Broker,
 		Source:  change.Source,
-	})
+	}
+	if p.IsOffsetsLog() {
+		n.cluster.Emit(nil, event.OffsetsLogChanged{PartitionChanged: e})
+	} else {
+		n.cluster.Emit(p, e)
+	}
 }
 
 // publish must follow whatever the controller does. It sets the controller's timer, and sends the

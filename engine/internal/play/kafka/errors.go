@@ -28,6 +28,12 @@ func isStaleMetadata(code kerr.Code) bool {
 	return false
 }
 
+// isCoordinatorError reports whether a consumer looks for its coordinator again after a code.
+func isCoordinatorError(code kerr.Code) bool {
+	return code == kerr.CoordinatorNotAvailable || code == kerr.NotCoordinator ||
+		code == kerr.RequestTimedOut
+}
+
 // isFatalForIdempotence reports whether an idempotent producer fails all batches after an error.
 func isFatalForIdempotence(code kerr.Code) bool {
 	switch code {

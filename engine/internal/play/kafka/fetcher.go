@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"slices"
+
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
@@ -30,6 +32,8 @@ func newFetcher(l *Loop) *fetcher { return &fetcher{loop: l, isFetching: map[*Br
 // Source: AbstractFetch.prepareFetchRequests and OffsetFetcher, 4.1.0.
 func (f *fetcher) sendRequests() {
 	l := f.loop
+	// Without a coordinator, a member's poll does not get as far as updating its positions.
+	mayQuery := !l.IsMember || !l.link.isLost()
 	for _, to := range l.cluster.brokers {
 		mayFetch := !f.isFetching[to] && !f.hasBufferedFor(to)
 		var validations, resets, fetches []*meta.Partition
@@ -48,8 +52,10 @@ func (f *fetcher) sendRequests() {
 				fetches = append(fetches, p)
 			}
 		}
-		f.sendQuery(to, validations)
-		f.sendQuery(to, resets)
+		if mayQuery {
+			f.sendQuery(to, validations)
+			f.sendQuery(to, resets)
+		}
 		f.sendFetch(to, fetches)
 	}
 }
@@ -62,6 +68,18 @@ func (f *fetcher) hasBufferedFor(leader *Broker) bool {
 		}
 	}
 	return false
+}
+
+// hasRecords reports whether the buffer has any that a poll would return.
+func (f *fetcher) hasRecords() bool {
+	return slices.ContainsFunc(f.buffer, func(part *fetchPart) bool {
+		return part.Err == kerr.None && !f.isObsolete(part)
+	})
+}
+
+func (f *fetcher) isObsolete(part *fetchPart) bool {
+	l := f.loop
+	return !l.cursors[part.partition].isValid() || part.Offset != l.Positions[part.partition]
 }
 
 // sendQuery sends one request for resets or for validations, if the broker is ready.
@@ -116,7 +134,7 @@ func (f *fetcher) sendFetch(to *Broker, partitions []*meta.Partition) {
 	}
 	var parts []*fetchPart
 	for _, p := range partitions {
-		parts = append(parts, &fetchPart{
+		part := &fetchPart{
 			partition: p,
 			Fetch: event.Fetch{
 				Consumer:      l.Name,
@@ -130,7 +148,15 @@ func (f *fetcher) sendFetch(to *Broker, partitions []*meta.Partition) {
 				MaxBytes:      maxPartitionFetchBytes,
 				MaxWaitMs:     fetchMaxWaitMs,
 			},
-		})
+		}
+		if l.errorHandler.isRetrying(p, part.Offset) {
+			// It needs one batch, since the backlog behind that would be dropped again each second. A
+			// broker exceeds such a limit only for the first partition that has records.
+			part.MaxBytes = 1
+			parts = slices.Insert(parts, 0, part)
+		} else {
+			parts = append(parts, part)
+		}
 	}
 	f.isFetching[to] = true
 	l.network.send(to, newFetchCall(parts), func(outcome event.Break) {
@@ -184,9 +210,8 @@ func (f *fetcher) collect() (progressed bool) {
 		progressed = true
 		part := f.buffer[0]
 		c := l.cursors[part.partition]
-		isObsolete := !c.isValid() || part.Offset != l.Positions[part.partition]
 		switch {
-		case isObsolete: // it is dropped
+		case f.isObsolete(part): // it is dropped
 		case part.Err != kerr.None && len(l.Polled) > 0:
 			return true // the error waits for the next poll, or an exception would lose these records
 		case part.Err != kerr.None:
@@ -206,6 +231,7 @@ func (f *fetcher) collect() (progressed bool) {
 // the batches that have been read to their end.
 func (f *fetcher) takeRecords(part *fetchPart, c *cursor, limit int64) int64 {
 	polled, count := f.loop.TakeRecords(part.partition, part.Fetch, limit)
+	f.loop.errorHandler.notePolled(part.partition, polled)
 	skippedRecords := max(part.Offset-part.Batches[0].BaseOffset(), 0)
 	f.loop.cluster.Spend(skippedRecords)
 

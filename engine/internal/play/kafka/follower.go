@@ -36,7 +36,7 @@ func (p *process) follow(r *sim.Replica) {
 		old.stop()
 	}
 	leaderID := r.Known().Leader
-	if leaderID == r.ID || leaderID == meta.NoLeader {
+	if leaderID == r.ID || leaderID == meta.NoLeader || !r.Partition.Replicas().Has(r.ID) {
 		return
 	}
 	f := &follower{process: p, replica: r, leader: p.cluster.brokers[leaderID].Replica(r.Partition)}
@@ -149,6 +149,26 @@ func (f *follower) receive(res replica.Response) error {
 		return nil
 	}
 	return f.send()
+}
+
+// catchUpNow copies what the leader has and acknowledges it, without letting time pass, unless a
+// fault is in the way. A new loop replaces this one, whose request is out of date then.
+func (f *follower) catchUpNow() error {
+	if !f.checkConnection() || f.process.broker.fetchDelayMs > 0 {
+		return nil
+	}
+	for changed := true; changed; {
+		request := f.replica.Hosted().NextFetch()
+		sent := f.replica.ReportFetch(f.leader, request)
+		res, _ := f.leader.Hosted().ServeFollower(request)
+		var err error
+		_, changed, err = f.replica.ApplyFetch(sent, request, res)
+		if err != nil {
+			return err
+		}
+	}
+	f.process.follow(f.replica)
+	return nil
 }
 
 // isNews reports whether a response has an error, or anything for the follower to adopt. The

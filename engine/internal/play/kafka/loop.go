@@ -33,15 +33,18 @@ type Loop struct {
 	network  *network
 	metadata *metadataCache // the network's
 	fetcher  *fetcher
+	link     coordinatorLink
 	timer    *sim.Timer
 	wakeup   wakeup
 	hasEnded bool
 
 	// The application.
-	isInPoll       bool  // it has no records, and waits for some
-	blockedUntilMs int64 // until then, it waits for the coordinator
-	workDone       int64 // on the records that are still in Polled: see workPerRecord
-	workUpdatedMs  int64 // the time up to which workDone is counted
+	isInPoll         bool  // it has no records, and waits for some
+	blockedUntilMs   int64 // until then, it waits for the coordinator
+	workDone         int64 // on the records that are still in Polled: see workPerRecord
+	workUpdatedMs    int64 // the time up to which workDone is counted
+	errorHandler     *errorHandler
+	awaitsDeadLetter bool // it does nothing until that send's callback
 
 	// If thrown.Fatal is set, the process ends with this exception at the end of the turn.
 	thrown          event.ConsumerThrew
@@ -54,18 +57,17 @@ type Loop struct {
 	// Its requests to the coordinator: see membership.go and commit.go.
 	coordinatorReadyMs int64 // until then, a delayed response or a back-off holds them up
 	nextHeartbeatMs    int64
-	needsCommit        bool  // the application has yet to commit the records of its last poll
-	commitDeadlineMs   int64 // when it stops retrying a commit, or 0 if it is not retrying one
+	needsCommit        bool           // the application has yet to commit the records of its last poll
+	awaited            *awaitedCommit // or nil
+	askedMs            int64          // when a poll last sent a request for a rebalance
+	offsetFetch        *offsetFetch   // from the request until a poll has handled its outcome
 }
 
 // NewLoop starts a consumer as the event describes it. It first polls during the next wait.
 func (c *Cluster) NewLoop(e event.ConsumerStarted) (*Loop, error) {
 	l := &Loop{cluster: c, wakeup: wakeup{cluster: c}, cursors: map[*meta.Partition]*cursor{}}
-	consumer, err := c.clients.StartConsumer(e, clientMode{l})
-	if err != nil {
-		return nil, err
-	}
-	l.Consumer = consumer
+	l.Consumer = c.clients.StartConsumer(e, clientMode{l})
+	l.errorHandler = newErrorHandler(l)
 	l.fetcher = newFetcher(l)
 	l.timer = c.NewTimer(sim.GroupsTurn, l.runTurn)
 	l.network = newNetwork(c, l.Actor(), networkSettings{
@@ -74,8 +76,13 @@ func (c *Cluster) NewLoop(e event.ConsumerStarted) (*Loop, error) {
 		retryBackoffMs:   consumerBackoffMs,
 	}, l.runTurn)
 	l.metadata = l.network.metadata
-	if c.coordinatorTimer == nil {
-		c.coordinatorTimer = c.NewTimer(sim.GroupsTurn, c.runCoordinator)
+	if c.HostsGroups() {
+		l.link = newBrokerLink(l)
+	} else {
+		l.link = directLink{l}
+		if err := c.startOwnCoordinator(); err != nil {
+			return nil, err
+		}
 	}
 	c.loops = append(c.loops, l)
 	l.PostponeAutoCommit()
@@ -103,22 +110,25 @@ func (l *Loop) Kill() {
 		l.Member.Crash()
 	}
 	l.cluster.Emit(nil, event.ConsumerKilled{Consumer: l.Self()})
+	l.errorHandler.kill()
 }
 
 // Close drops the records that are not processed yet, and closes the consumer. An auto-commit
-// includes those records.
+// includes those records. A commit for which the application is waiting still goes out.
 //
-// Differs from Kafka: it takes no time, so it does not retry that commit.
+// Differs from Kafka: it takes no time, so it does not retry a commit that fails. But see closer.
 func (l *Loop) Close() error {
+	l.link.beginClose()
 	l.stop()
-	if !l.IsMember {
-		l.autoCommit()
-	} else if !l.Member.Ended() {
-		l.autoCommit()
+	isFenced := l.IsMember && l.Member.Ended()
+	if !isFenced && (l.AutoCommit || l.isWaitingForCommit()) {
+		l.commitAll(func(kerr.Code) {})
+	}
+	if l.IsMember {
 		l.Member.Close()
 	}
 	l.cluster.Emit(nil, event.ConsumerExited{Consumer: l.Self()})
-	return l.cluster.scheduleCoordinator()
+	return l.link.endTurn()
 }
 
 func (l *Loop) stop() {
@@ -128,6 +138,7 @@ func (l *Loop) stop() {
 	l.cluster.loops = client.Without(l.cluster.loops, []*Loop{l})
 	l.timer.Stop()
 	l.network.close()
+	l.link.disconnect()
 }
 
 func (l *Loop) isFrozen() bool { return l.IsMember && l.Member.Frozen }
@@ -149,6 +160,7 @@ func (l *Loop) accountForTime() {
 	case l.isInPoll:
 		l.workDone = 0
 		l.LastPollMs = nowMs
+	case l.mustCommit() || l.awaitsDeadLetter: // it has waited
 	case len(l.Polled) > 0 && l.Settings.Rate > 0:
 		startMs := max(l.workUpdatedMs, l.blockedUntilMs)
 		workedMs := max(nowMs-startMs, 0)
@@ -165,6 +177,7 @@ func (l *Loop) runTurn() error {
 	l.cluster.Spend(1)
 	l.wakeup.reset()
 	l.accountForTime()
+	l.link.beginTurn()
 	l.runHeartbeatThread()
 	for l.wakeup.dueOrSchedule(l.blockedUntilMs) {
 		progressed := l.stepApplication()
@@ -178,19 +191,32 @@ func (l *Loop) runTurn() error {
 	}
 	l.runHeartbeatThread() // a poll may have moved the thread's deadlines
 	l.timer.Set(l.wakeup.atMs)
-	return l.cluster.scheduleCoordinator()
+	return l.link.endTurn()
+}
+
+// mayAskCoordinator reports whether a request can go to the coordinator now. If not, it sees to it
+// that the loop gets another turn.
+func (l *Loop) mayAskCoordinator() bool {
+	return l.wakeup.dueOrSchedule(l.coordinatorReadyMs) && l.link.readyOrFind()
+}
+
+// mustCommit reports whether the application's next step is its own commit.
+func (l *Loop) mustCommit() bool {
+	return l.needsCommit && (l.Settings.CommitsBefore || len(l.Polled) == 0)
 }
 
 // stepApplication takes the application's next step. Like each of the steps, it reports whether
 // anything has happened, in which case another step may follow at once.
 func (l *Loop) stepApplication() (progressed bool) {
-	hasRecords := len(l.Polled) > 0
 	switch {
 	case l.thrown.Fatal:
 		return false
-	case l.needsCommit && (l.Settings.CommitsBefore || !hasRecords):
+	case l.awaitsDeadLetter:
+		l.awaitsDeadLetter = !l.errorHandler.deadLetters.isIdle()
+		return !l.awaitsDeadLetter
+	case l.mustCommit():
 		return l.commitSync()
-	case hasRecords:
+	case len(l.Polled) > 0:
 		return l.processRecords()
 	}
 	return l.poll()
@@ -203,10 +229,12 @@ func (l *Loop) processRecords() (progressed bool) {
 	count := int64(len(l.Polled))
 	if rate != event.AtOnce {
 		count = min(count, l.workDone/workPerRecord)
-		l.workDone -= count * workPerRecord
 	}
 	if count > 0 {
-		l.Process(count, false)
+		count = l.errorHandler.process(count)
+		if rate != event.AtOnce {
+			l.workDone -= count * workPerRecord
+		}
 		return true
 	}
 	if rate > 0 {
@@ -229,12 +257,12 @@ func (l *Loop) poll() (progressed bool) {
 	}
 	if l.IsMember {
 		progressed = l.stepRebalance()
-		if progressed {
-			return true
+		if progressed || l.isAboutToRevoke() {
+			return progressed
 		}
 	}
-	outcome := l.autoCommitIfDue()
-	if outcome != kerr.None {
+	hasFailed := l.autoCommitIfDue()
+	if hasFailed {
 		return true
 	}
 	progressed = l.updatePositions()

@@ -3,6 +3,7 @@ package kafka
 import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
+	"kaenlog/engine/internal/play/assignor"
 	"kaenlog/engine/kerr"
 )
 
@@ -19,7 +20,7 @@ func (l *Loop) SetFrozen(frozen bool) {
 //
 // Source: AbstractCoordinator.HeartbeatThread, 4.1.0.
 func (l *Loop) runHeartbeatThread() {
-	for l.IsMember && l.Member.InGeneration() {
+	for l.IsMember && l.Member.InGeneration() && l.link.readyOrFind() {
 		heartbeatMs := max(l.nextHeartbeatMs, l.coordinatorReadyMs)
 		switch {
 		case !l.isInPoll && l.wakeup.dueOrSchedule(l.Member.PollDeadlineMs()):
@@ -34,10 +35,10 @@ func (l *Loop) runHeartbeatThread() {
 
 func (l *Loop) sendHeartbeat() {
 	l.nextHeartbeatMs = l.cluster.NowMs() + l.Settings.HeartbeatIntervalMs
-	outcome, isNews := l.Member.Heartbeat()
-	if !isNews {
-		return
-	}
+	l.Member.Heartbeat(l.handleHeartbeat)
+}
+
+func (l *Loop) handleHeartbeat(outcome kerr.Code) {
 	handled := l.Member.HandleError(outcome)
 	if !handled {
 		l.nextHeartbeatMs = l.cluster.NowMs() + consumerBackoffMs
@@ -55,37 +56,68 @@ func (l *Loop) stepRebalance() (progressed bool) {
 		l.throwFor(nil, kerr.FencedInstanceID)
 		return true
 	}
-	if !l.wakeup.dueOrSchedule(l.coordinatorReadyMs) {
+	if !l.mayAskCoordinator() || l.returnsRecordsFirst() {
 		return false
 	}
 	if m.MustJoin() {
-		l.join()
-		return true
+		return l.join()
 	}
 	return l.handleGroupResponse()
 }
 
+// returnsRecordsFirst reports whether this poll has sent a request for a rebalance, and has buffered
+// records. It returns them instead of waiting for the response, so each round trip of a cooperative
+// rebalance costs the time for one poll's records. That is nothing if the work takes no time.
+//
+// Source: ClassicKafkaConsumer.poll, which joins with a timeout of 0, 4.1.0.
+func (l *Loop) returnsRecordsFirst() bool {
+	return l.askedMs == l.cluster.NowMs() && l.Settings.Rate != event.AtOnce &&
+		assignor.IsCooperative(l.Settings.Assignor) && l.fetcher.hasRecords()
+}
+
+// isAboutToRevoke reports whether an eager member waits for the auto-commit before its join. It
+// takes no more records then, since that commit would not cover them.
+//
+// Source: ConsumerCoordinator.maybeMarkPartitionsPendingRevocation, 4.1.0.
+func (l *Loop) isAboutToRevoke() bool {
+	return l.isWaitingForCommit() && !assignor.IsCooperative(l.Settings.Assignor)
+}
+
 // join sends JoinGroup, after an auto-commit for the partitions that the member may lose. If that
-// commit has to be retried, the next poll calls join again.
-func (l *Loop) join() {
+// commit is not over, a later poll calls join again.
+func (l *Loop) join() (progressed bool) {
 	m := l.Member
 	reason := m.JoinReason
-	isFirstAttempt := l.commitDeadlineMs == 0
-	if isFirstAttempt {
+	if l.awaited == nil {
 		m.AnnounceJoin()
 	}
 	if !m.IsPrepared() {
-		outcome := l.autoCommit()
-		if m.Ended() {
-			return
-		}
-		mustRetry := l.awaitCommit(outcome, l.Settings.MaxPollIntervalMs)
-		if mustRetry {
-			return
+		if l.AutoCommit {
+			progressed = l.commitBeforeJoin()
+			if l.awaited != nil {
+				return progressed
+			}
 		}
 		m.PrepareJoin()
 	}
+	l.askedMs = l.cluster.NowMs()
 	m.SendJoin(reason)
+	return true
+}
+
+// commitBeforeJoin takes the next step of that auto-commit, which is over once awaited is nil.
+//
+// Source: ConsumerCoordinator.onJoinPrepare, 4.1.0.
+func (l *Loop) commitBeforeJoin() (progressed bool) {
+	sent := l.attemptCommit(l.Settings.MaxPollIntervalMs)
+	if sent {
+		l.askedMs = l.cluster.NowMs()
+	}
+	if l.Member.Ended() || l.returnsRecordsFirst() {
+		return true
+	}
+	_, progressed = l.endAttempt()
+	return progressed
 }
 
 // handleGroupResponse acts on the response to a JoinGroup or a SyncGroup. It reports whether there
@@ -103,6 +135,7 @@ func (l *Loop) handleGroupResponse() bool {
 		}
 	case response.Joined != nil:
 		l.nextHeartbeatMs = l.cluster.NowMs() + l.Settings.HeartbeatIntervalMs
+		l.askedMs = l.cluster.NowMs()
 		m.SendSync(response.Joined, l.partitionCount)
 	case m.State == event.InSync: // or else it has left the group while the application was working
 		m.TakeAssignment(response.Assigned) // the rest of the poll finds the positions

@@ -100,22 +100,7 @@ func (n *network) findReadyBroker() *Broker {
 // send sends a request to a broker that is ready. done is called later: with Unbroken when the
 // response has arrived or a one-way request is written, or else with why the connection has ended.
 func (n *network) send(to *Broker, req *call, done func(event.Break)) {
-	p := n.peers[to.ID]
-	p.conn.send(req, func() {
-		p.inFlight = slices.Delete(p.inFlight, 0, 1)
-		p.setRequestTimeout()
-		n.complete(done, event.Unbroken)
-	})
-	if req.isOneWay {
-		n.cluster.After(0, func() error {
-			n.complete(done, event.Unbroken)
-			return nil
-		})
-		return
-	}
-	deadlineMs := n.cluster.NowMs() + n.requestTimeoutMs
-	p.inFlight = append(p.inFlight, inFlightRequest{deadlineMs: deadlineMs, done: done})
-	p.setRequestTimeout()
+	n.peers[to.ID].send(req, n.requestTimeoutMs, done)
 }
 
 // complete runs a request's callback, and schedules the turn that follows it.

@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"slices"
+
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
 )
@@ -12,6 +14,8 @@ type peer struct {
 	network *network
 	broker  *Broker
 	timer   *sim.Timer // for the setup timeout, the oldest request's timeout, or the back-off
+
+	onDisconnect func(event.Break) // if set, it is called instead of emitting an event
 
 	conn         *connection // nil unless it is connecting or connected
 	isConnected  bool
@@ -62,6 +66,26 @@ func (p *peer) handleConnectionChange(state event.Break) {
 	p.network.scheduleTurn()
 }
 
+// send sends a request on the connection: see network.send.
+func (p *peer) send(req *call, timeoutMs int64, done func(event.Break)) {
+	n := p.network
+	p.conn.send(req, func() {
+		p.inFlight = slices.Delete(p.inFlight, 0, 1)
+		p.setRequestTimeout()
+		n.complete(done, event.Unbroken)
+	})
+	if req.isOneWay {
+		n.cluster.After(0, func() error {
+			n.complete(done, event.Unbroken)
+			return nil
+		})
+		return
+	}
+	deadlineMs := n.cluster.NowMs() + timeoutMs
+	p.inFlight = append(p.inFlight, inFlightRequest{deadlineMs: deadlineMs, done: done})
+	p.setRequestTimeout()
+}
+
 // setRequestTimeout sets the timer to the deadline of the oldest request, if there is one.
 func (p *peer) setRequestTimeout() {
 	p.timer.Stop()
@@ -88,7 +112,9 @@ func (p *peer) handleTimeout() error {
 func (p *peer) disconnect(why event.Break) {
 	n := p.network
 	failed := p.inFlight
-	if p.failures == 0 {
+	if p.onDisconnect != nil {
+		p.onDisconnect(why)
+	} else if p.failures == 0 {
 		n.cluster.Emit(nil, event.Disconnected{
 			Client:   n.client,
 			Broker:   p.broker.Name,

@@ -129,24 +129,53 @@ func (l *Loop) updatePositions() (progressed bool) {
 			return true
 		}
 	}
-	if missing == nil || !l.wakeup.dueOrSchedule(l.coordinatorReadyMs) {
-		return false
+	fetch := l.offsetFetch
+	switch {
+	case fetch != nil && fetch.hasEnded:
+		l.initPositions()
+		return true
+	case fetch == nil && missing != nil && l.mayAskCoordinator():
+		l.fetchOffsets(missing)
+		return true
 	}
-	l.initPositions(missing)
-	l.blockedUntilMs = l.coordinatorReadyMs
-	return true
+	return false
 }
 
-// initPositions starts each partition at its committed offset or, without one, where
-// auto.offset.reset says.
-func (l *Loop) initPositions(partitions []*meta.Partition) {
-	offsets, outcome := l.FetchCommitted(partitions)
-	if outcome != kerr.None && !fault.Retriable(outcome) {
-		l.throwFor(nil, outcome)
+// offsetFetch is an OffsetFetch request, and then its outcome.
+type offsetFetch struct {
+	hasEnded bool
+	offsets  []client.CommittedOffset
+	outcome  kerr.Code
+}
+
+// fetchOffsets asks for the committed offsets. The poll waits for them until its own timeout.
+func (l *Loop) fetchOffsets(partitions []*meta.Partition) {
+	fetch := &offsetFetch{}
+	l.offsetFetch = fetch
+	l.blockedUntilMs = l.cluster.NowMs() + pollTimeoutMs
+	l.FetchCommitted(partitions, func(offsets []client.CommittedOffset, outcome kerr.Code) {
+		*fetch = offsetFetch{hasEnded: true, offsets: offsets, outcome: outcome}
+		if l.isInPoll {
+			l.blockedUntilMs = l.coordinatorReadyMs
+		}
+	})
+	if fetch.hasEnded {
+		l.initPositions()
 	}
-	for _, committed := range offsets {
+}
+
+// initPositions starts each partition of an offsetFetch at its committed offset or, without one,
+// where auto.offset.reset says.
+func (l *Loop) initPositions() {
+	fetch := l.offsetFetch
+	l.offsetFetch = nil
+	if fetch.outcome != kerr.None && !fault.Retriable(fetch.outcome) {
+		l.throwFor(nil, fetch.outcome)
+	}
+	for _, committed := range fetch.offsets {
 		p := committed.Partition
 		switch {
+		case l.cursors[p] != nil: // a seek has come first
 		case committed.Offset >= 0:
 			e := event.Positioned{Offset: committed.Offset, Origin: event.FromCommit}
 			l.moveCursor(p, e, committed.LeaderEpoch)

@@ -24,6 +24,7 @@ type Sender struct {
 	wakeup   wakeup
 	previous *Sender // the run that this one has replaced, which may still be sending
 	isKilled bool
+	onIdle   func() // if set, it is called when no record waits for a callback
 
 	pending       []pendingRecord // they wait for metadata or memory, oldest first
 	freeMemory    int64           // what is left of buffer.memory
@@ -42,6 +43,11 @@ type Sender struct {
 // thread had called close(): it stops lingering, and ends after its last callback. Its loads move
 // to the new producer.
 func (c *Cluster) NewSender(name string, settings meta.ProducerSettings) *Sender {
+	return c.newSender(name, settings, event.Consumer{})
+}
+
+func (c *Cluster) newSender(name string, settings meta.ProducerSettings,
+	owner event.Consumer) *Sender {
 	if old, ok := c.senders[name]; ok {
 		old.producer.Replaced = true
 		old.network.scheduleTurn()
@@ -60,6 +66,7 @@ func (c *Cluster) NewSender(name string, settings meta.ProducerSettings) *Sender
 		Acks:       settings.Acks,
 		Idempotent: settings.Idempotent,
 		Settings:   settings,
+		Owner:      owner,
 	})
 	s.timer = c.NewTimer(sim.TimeoutsTurn, s.runTurn)
 	s.network = newNetwork(c, s.producer.Actor(), networkSettings{
@@ -84,6 +91,7 @@ func (s *Sender) Kill() {
 		run.isKilled = true
 		run.timer.Stop()
 		run.network.close()
+		run.reportIfIdle()
 		abandoned = append(abandoned, run.waitingRecords()...)
 	}
 	slices.Sort(abandoned)
@@ -92,6 +100,17 @@ func (s *Sender) Kill() {
 
 // Killed reports whether Kill has been called. Such a producer must not be asked to send.
 func (s *Sender) Killed() bool { return s.isKilled }
+
+func (s *Sender) takesRecords() bool { return !s.isKilled && !s.producer.Replaced }
+
+// isIdle reports whether no more callbacks are to come.
+func (s *Sender) isIdle() bool { return s.isKilled || len(s.incomplete) == 0 && len(s.pending) == 0 }
+
+func (s *Sender) reportIfIdle() {
+	if s.onIdle != nil && s.isIdle() {
+		s.onIdle()
+	}
+}
 
 // waitingRecords returns the ids of the records that have had no callback.
 func (s *Sender) waitingRecords() (ids []int) {
@@ -127,8 +146,8 @@ func (s *Sender) runTurn() error {
 	}
 
 	s.timer.Stop()
-	isIdle := len(s.incomplete) == 0 && len(s.pending) == 0
-	if s.producer.Replaced && isIdle {
+	s.reportIfIdle()
+	if s.producer.Replaced && s.isIdle() {
 		s.network.close()
 	} else if s.wakeup.atMs != never {
 		s.timer.Set(s.wakeup.atMs)

@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/engine/internal/play/kafka"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"
@@ -24,6 +25,9 @@ var (
 	errNoProcess = message{
 		"there is no broker or client {0}: name one of {1}, or write kill alone for the leader of {2}",
 		"ไม่มี broker หรือ client ชื่อ {0} ให้เลือกจาก {1} หรือเขียนแค่ kill ถ้าหมายถึง leader ของ {2}"}
+	errHostedCoordinator = message{
+		"the coordinator is one of the brokers here: name that broker, as in {0} {1}",
+		"ใน cluster นี้ coordinator คือ broker ตัวหนึ่ง ให้ระบุชื่อ broker นั้น เช่น {0} {1}"}
 	errKillWhich = message{"{0} is both a broker and a consumer: give the consumer another name",
 		"{0} เป็นชื่อของทั้ง broker และ consumer ให้ตั้งชื่อ consumer ใหม่"}
 )
@@ -59,6 +63,8 @@ func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
 		return s.needLoop(c, l)
 	case name == syntax.Controller:
 		return s.impossible(c, errKillWhat, name, "crash")
+	case name == syntax.Coordinator && s.cluster.HostsGroups():
+		return s.needCoordinatorsName(c)
 	case name == syntax.Coordinator:
 		return s.impossible(c, errKillWhat, name, "restart")
 	}
@@ -68,6 +74,17 @@ func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
 	}
 	choices := strings.Join(s.names("process"), ", ")
 	return s.impossible(c, errNoProcess, name, choices, l.Partition.Name)
+}
+
+// needCoordinatorsName refuses a command for the coordinator of groups that live on the brokers.
+func (s *kafkaMode) needCoordinatorsName(c *command) *Error {
+	brokers := s.kafka.Brokers()
+	example := brokers[len(brokers)-1]
+	log := s.cluster.OffsetsLog()
+	if log != nil && log.Leader != meta.NoLeader {
+		example = brokers[log.Leader]
+	}
+	return s.impossible(c, errHostedCoordinator, c.Name(), example.Name)
 }
 
 // killsProducer reports whether kill means a producer by a name. A running consumer comes first.
@@ -113,6 +130,9 @@ func (s *kafkaMode) crash(c *command) *Error {
 // canRestart refuses a restart without a name if the leader is up and another broker is down or
 // stopping. It would restart the leader, but the script may mean the broker that led before.
 func (s *kafkaMode) canRestart(c *command, l *model.Log) *Error {
+	if c.Broker().Text == syntax.Coordinator && s.cluster.HostsGroups() {
+		return s.needCoordinatorsName(c)
+	}
 	if c.Broker().Given() || !l.Up {
 		return nil
 	}

@@ -2,10 +2,13 @@ package run
 
 import (
 	"cmp"
+	"math"
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/kafka"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -22,6 +25,8 @@ var (
 		"{0} เป็น producer ให้กำหนดความเร็วด้วย load N/s --from {0}"}
 	errNotAssigned = message{"{0} owns no partition to seek in: wait until its group gives it one",
 		"{0} ยังไม่มี partition ให้ seek ให้ wait จน group แบ่ง partition ให้ก่อน"}
+	errNoDeadLetterTopic = message{"dead letters go to {0}: put topic {0} before this line",
+		"dead letter จะถูกส่งไปที่ {0} ให้ใส่ topic {0} ก่อนบรรทัดนี้"}
 	errNeedsMember = message{"{0} is not a member of a group: to hold it up, write {1}",
 		"{0} ไม่ใช่ member ของ group ถ้าจะให้หยุดชั่วคราวให้เขียน {1}"}
 )
@@ -43,6 +48,12 @@ func (s *kafkaMode) loopSettings(c *command) event.LoopSettings {
 	l.RequestTimeoutMs = c.Number("request.timeout.ms", l.RequestTimeoutMs)
 	l.Rate = c.Number("--rate", l.Rate)
 	l.CommitsBefore = c.Get("--commit").Text == "before"
+	failOn := c.Get("--fail-on")
+	if failOn.Given() {
+		l.FailOn = string(failOn.Data)
+		l.FailsOnTombstone = failOn.Data == nil
+		l.OnError = cmp.Or(event.ErrorPolicy(c.Get("--on-error").Text), event.RetryOnError)
+	}
 	return l
 }
 
@@ -50,6 +61,10 @@ func (s *kafkaMode) canStartLoop(c *command, at *model.Log) *Error {
 	settings := s.loopSettings(c)
 	if settings.HeartbeatIntervalMs >= settings.SessionTimeoutMs {
 		return s.impossible(c, errHeartbeat, itoa(settings.SessionTimeoutMs))
+	}
+	deadLetterTopic := at.Partition.Topic.Name + event.DeadLetterSuffix
+	if settings.OnError == event.DeadLetterOnError && s.model.Topic(deadLetterTopic) == nil {
+		return s.impossible(c, errNoDeadLetterTopic, deadLetterTopic)
 	}
 	isNewName := s.consumers[c.Get("NAME").Text] == nil
 	if isNewName && len(s.consumers) == maxLoops {
@@ -127,6 +142,24 @@ func (s *kafkaMode) canSeek(c *command, l *model.Log) *Error {
 func (s *kafkaMode) seek(c *command) *Error {
 	s.seekInTargets(c, s.consumers[s.consumerOf(c).Name])
 	return nil
+}
+
+// reset sets a group's offsets, and saves any refusal for expect.
+func (s *kafkaMode) reset(c *command) *Error {
+	var partitions []*meta.Partition
+	for _, l := range s.targets {
+		partitions = append(partitions, s.partition(l.Partition))
+	}
+	offset := c.Get("OFFSET").N
+	switch c.Get("OFFSET").Text {
+	case "earliest":
+		offset = 0
+	case "latest":
+		offset = math.MaxInt64
+	}
+	refusal, err := s.kafka.ResetOffsets(c.Get("GROUP").Text, partitions, offset)
+	s.last.clientError = syntax.CodeName(refusal)
+	return s.failure(c, err)
 }
 
 func (s *kafkaMode) freezeOrThaw(c *command) *Error {

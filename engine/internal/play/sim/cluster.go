@@ -74,11 +74,14 @@ type Mode interface {
 
 // Cluster is the clock, the machines and the metadata of their topics.
 type Cluster struct {
-	cfg         Config
-	mode        Mode
-	metadata    *meta.Cluster
-	nodes       []*Node
-	coordinator *Coordinator // nil until it is needed
+	cfg      Config
+	mode     Mode
+	metadata *meta.Cluster
+	nodes    []*Node
+
+	coordinator *Coordinator // see Cluster.Coordinator
+	offsetsLog  *meta.Partition
+	members     memberIDs
 
 	nowMs  int64
 	timers timerQueue
@@ -97,10 +100,11 @@ type Cluster struct {
 	changed  []*Replica // since the last event that listed logs
 }
 
-// New returns a cluster whose brokers are down. Its only topic is Topic. New does not call the mode
-// yet.
+// New returns a cluster whose brokers are down. It has Topic, and perhaps an OffsetsLog. New does
+// not call the mode yet.
 func New(cfg Config, mode Mode) *Cluster {
 	c := &Cluster{cfg: cfg, mode: mode, nowMs: cfg.NowMs, metadata: meta.NewCluster(cfg.Settings)}
+	c.members.owners = map[string]event.Consumer{}
 	c.Emit(nil, event.ClusterCreated{Settings: c.metadata.Settings})
 	for id := range replica.ID(c.metadata.Settings.Replicas) {
 		n := &Node{ID: id, Name: id.String(), cluster: c}
@@ -121,6 +125,7 @@ func New(cfg Config, mode Mode) *Cluster {
 	t.ID = cfg.TopicID
 	c.metadata.Add(t)
 	c.addReplicas(t.Partitions())
+	c.createOffsetsLog()
 	return c
 }
 

@@ -3,8 +3,6 @@ package sim
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
@@ -19,32 +17,34 @@ import (
 // reading.
 const decodeWork = 25
 
-// Coordinator is a machine with a disk of its own that runs a broker.Coordinator. It is always up.
+// Coordinator runs a broker.Coordinator. It is either part of a broker for one leader epoch of the
+// offsets log, or a machine with a disk of its own, which is always up.
 type Coordinator struct {
+	Node *Node // nil for a machine of its own
+
 	cluster *Cluster
-	disk    *crashfs.FS
+	disk    *crashfs.FS // of such a machine
 	core    *broker.Coordinator
 	waiting int   // the requests that core has not answered
 	changes int   // the number of its events
 	err     error // the first failure of the simulation
 
-	groups  []string                  // that a restart may find changed
-	byID    map[string]event.Consumer // every member id that has been handed out
-	joining event.Consumer            // whose JoinGroup is being handled
-	newID   string                    // that it has got
+	groups []string // that a restart may find changed
 
 	txns *broker.TxnCoordinator // nil before StartTransactions
 }
 
-// Coordinator returns the coordinator, or nil before StartCoordinator.
+// Coordinator returns the coordinator, or nil before StartCoordinator. If the cluster HostsGroups,
+// it is the one that was elected last, or nil once that has ended.
 func (c *Cluster) Coordinator() *Coordinator { return c.coordinator }
 
-// StartCoordinator returns the coordinator, which the first call starts on an empty disk.
+// StartCoordinator returns the coordinator's own machine, which the first call starts on an empty
+// disk. The cluster must not host its groups.
 //
 // Errors: only failures of the simulation.
 func (c *Cluster) StartCoordinator() (*Coordinator, error) {
 	if c.coordinator == nil {
-		coordinator := &Coordinator{cluster: c, disk: crashfs.New(), byID: map[string]event.Consumer{}}
+		coordinator := &Coordinator{cluster: c, disk: crashfs.New()}
 		if err := coordinator.open(); err != nil {
 			return nil, err
 		}
@@ -55,8 +55,8 @@ func (c *Cluster) StartCoordinator() (*Coordinator, error) {
 
 func (c *Coordinator) open() (err error) {
 	c.core, err = broker.OpenCoordinator(vfs.FromHackpad(c.disk, vfs.Options{Durable: true}),
-		c.cluster.NowMs, c.cluster.metadata.Settings.Groups.InitialRebalanceDelayMs,
-		broker.GroupHooks{Observe: c.observe, NewMemberID: c.newMemberID})
+		c.cluster.NowMs, c.cluster.metadata.Settings.Groups,
+		broker.GroupHooks{Observe: c.observe, NewMemberID: c.cluster.members.newID})
 	if err == nil && c.txns != nil {
 		err = c.openTransactions()
 	}
@@ -102,28 +102,29 @@ func (c *Coordinator) SpendOnLog() {
 	}
 }
 
-// Await has the coordinator handle a request that may have to wait. handle passes it on, and calls
-// respond when it has its outcome.
-func (c *Coordinator) Await(sent Sent, handle func(respond func(event.Fate, any))) {
-	answered := false
+// Await keeps track of a request that may have to wait in its group. handle passes it on, and calls
+// answered before it reports the response.
+func (c *Coordinator) Await(sent Sent, handle func(answered func())) {
+	isAnswered := false
 	c.waiting++
 	c.cluster.operations += WriteOperations
-	handle(func(fate event.Fate, body any) {
-		answered = true
+	handle(func() {
+		isAnswered = true
 		c.waiting--
-		sent.Respond(fate, body)
 	})
-	if !answered {
+	if !isAnswered {
 		sent.Park()
 	}
 }
 
 // Join passes on a consumer's JoinGroup, and returns the member id that it is given, if any.
 func (c *Coordinator) Join(who event.Consumer, req *group.Join) (newID string) {
-	c.joining, c.newID = who, ""
+	members := &c.cluster.members
+	members.joining = who
+	members.latest = ""
 	c.addGroup(req.Group)
 	c.core.Join(req)
-	return c.newID
+	return members.latest
 }
 
 func (c *Coordinator) addGroup(name string) {
@@ -132,19 +133,11 @@ func (c *Coordinator) addGroup(name string) {
 	}
 }
 
-// newMemberID returns an id that sorts as the member's name does: no character of a name sorts
-// before a space.
-func (c *Coordinator) newMemberID(string) string {
-	c.newID = c.joining.Name + " " + strconv.Itoa(len(c.byID)+1)
-	c.byID[c.newID] = c.joining
-	return c.newID
-}
-
 func (c *Coordinator) observe(e group.Event) {
 	changed := event.GroupChanged{Kind: e.Kind, Cause: e.Cause, Group: c.describe(e.Group),
-		Subject: event.Share{ID: e.Member, Member: c.byID[e.Member]}}
+		Subject: c.cluster.members.share(e.Member)}
 	if e.Kind == group.MemberReplaced {
-		changed.Replaced = event.Share{ID: e.Detail, Member: c.byID[e.Detail]}
+		changed.Replaced = c.cluster.members.share(e.Detail)
 	} else {
 		changed.Reason = event.JoinReason(e.Detail)
 	}
@@ -160,29 +153,14 @@ func (c *Coordinator) Group(name string) event.Group {
 }
 
 func (c *Coordinator) describe(d group.Description) event.Group {
-	return event.Group{Name: d.ID, State: d.State, Generation: d.Generation, Leader: c.byID[d.Leader],
-		Members: c.Shares(d.Members)}
-}
-
-// Shares returns the members by id, with their assignments.
-func (c *Coordinator) Shares(members []group.Member) (all []event.Share) {
-	for _, m := range members {
-		all = append(all, event.Share{ID: m.ID, Member: c.byID[m.ID],
-			Partitions: PartitionNames(c.PartitionsIn(m.Assignment))})
+	return event.Group{
+		Name:       d.ID,
+		State:      d.State,
+		Generation: d.Generation,
+		Protocol:   d.Protocol,
+		Leader:     c.cluster.members.owners[d.Leader],
+		Members:    c.cluster.Shares(d.Members),
 	}
-	slices.SortFunc(all, func(a, b event.Share) int { return strings.Compare(a.ID, b.ID) })
-	return all
-}
-
-// PartitionsIn decodes an assignment.
-func (c *Coordinator) PartitionsIn(assignment []byte) (all []*meta.Partition) {
-	topics, _ := kafkafmt.ParseAssignment(assignment) // a Member has encoded it
-	for _, t := range topics {
-		for _, index := range t.Partitions {
-			all = append(all, c.cluster.metadata.Topic(t.Topic).Partitions()[index])
-		}
-	}
-	return all
 }
 
 // Committed returns a group's offset in a partition, which is -1 for none. It sends no message.
@@ -230,7 +208,8 @@ func (c *Coordinator) Records() (all []event.OffsetsRecord, _ error) {
 			for _, m := range g.Members {
 				members = append(members, group.Member{ID: m.ID, Assignment: m.Assignment})
 			}
-			found.Group = event.Group{Name: g.Group, Generation: g.Generation, Members: c.Shares(members)}
+			found.Group = event.Group{Name: g.Group, Generation: g.Generation}
+			found.Group.Members = c.cluster.Shares(members)
 		}
 		all = append(all, found)
 	}

@@ -24,6 +24,9 @@ func (r *Replica) Emit(what any) { r.cluster.emit(r.Node, r.Partition, what) }
 
 // emit reports an event with the state of the logs that have changed. No log may be locked.
 func (c *Cluster) emit(n *Node, p *meta.Partition, what any) {
+	if c.isHidden(p) {
+		return
+	}
 	logs := make([]event.LogState, len(c.changed))
 	for i, r := range c.changed {
 		if r.Up() {
@@ -38,6 +41,9 @@ func (c *Cluster) emit(n *Node, p *meta.Partition, what any) {
 }
 
 func (c *Cluster) publish(n *Node, p *meta.Partition, what any, logs []event.LogState) {
+	if c.isHidden(p) {
+		return
+	}
 	if c.cfg.Trace != nil {
 		if e, ok := what.(trace.Event); ok {
 			c.cfg.Trace.Emit(e)
@@ -67,7 +73,7 @@ type unreported struct {
 // markChanged has the next event list the replica's log, with the windows of some producers.
 func (r *Replica) markChanged(producers ...int64) {
 	c, u := r.cluster, &r.unreported
-	if c.cfg.Observe == nil {
+	if c.cfg.Observe == nil || c.isHidden(r.Partition) {
 		return
 	}
 	if !u.changed {

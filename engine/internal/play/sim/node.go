@@ -38,6 +38,8 @@ type Node struct {
 	produces map[*Request]bool // received, and not answered yet
 	fetches  map[*Fetch]bool   // waiting
 
+	coordinator *Coordinator // see Node.Coordinator
+
 	current *Request // being appended
 
 	crashAfterSwapStep string // during Compact
@@ -113,6 +115,7 @@ func (n *Node) Start() error {
 		FS:       n.fs,
 		NowMs:    c.NowMs,
 		Trace:    func(p *meta.Partition) trace.Sink { return process{n, b, p} },
+		Groups:   n.groupHooks(),
 		Demo:     c.cfg.Demo,
 	}
 	c.mode.ConfigureBroker(n, &cfg)
@@ -174,6 +177,7 @@ func (n *Node) halt() {
 	for f := range n.fetches {
 		c.endedFetches = append(c.endedFetches, f)
 	}
+	n.dropCoordinator()
 	n.broker = nil
 	n.produces = nil
 	n.fetches = nil

@@ -21,7 +21,11 @@ func (r *Replica) Known() meta.Leadership { return r.Hosted().Known }
 //
 // Errors: ErrDown; the partition's.
 func (r *Replica) ApplyRole(l meta.Leadership) error {
-	return r.run(func(p *broker.Partition) error { return p.ApplyRole(l) })
+	err := r.run(func(p *broker.Partition) error { return p.ApplyRole(l) })
+	if err == nil && r.Partition.IsOffsetsLog() {
+		err = r.updateCoordinator()
+	}
+	return err
 }
 
 // ReportFetch reports a follower's request to its leader.

@@ -63,11 +63,15 @@ func (c *Cluster) addReplicas(partitions []*meta.Partition) {
 		if p.Index == 0 {
 			c.Emit(nil, event.TopicCreated{Name: p.Topic.Name, Settings: *p.Topic.Settings()})
 		}
-		for _, n := range c.nodes {
-			r := &Replica{Node: n, Partition: p}
-			r.writeback = c.NewTimer(BrokersTurn, r.writeBack)
-			n.replicas = append(n.replicas, r)
-		}
+		c.addToNodes(p)
 		c.Emit(p, event.PartitionCreated{Topic: p.Topic.Name, Leader: p.Leader, ISR: p.ISR})
+	}
+}
+
+func (c *Cluster) addToNodes(p *meta.Partition) {
+	for _, n := range c.nodes {
+		r := &Replica{Node: n, Partition: p}
+		r.writeback = c.NewTimer(BrokersTurn, r.writeBack)
+		n.replicas = append(n.replicas, r)
 	}
 }

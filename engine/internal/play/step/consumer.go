@@ -6,6 +6,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
@@ -25,10 +26,11 @@ type Consumer struct {
 // sends nothing until it polls.
 func (c *Cluster) NewConsumer(e event.ConsumerStarted) (*Consumer, error) {
 	e.Settings = client.DefaultSettings(c.Metadata().Settings.Consumers)
-	shared, err := c.clients.StartConsumer(e, clientMode{})
+	coordinator, err := c.StartCoordinator()
 	if err != nil {
 		return nil, err
 	}
+	shared := c.clients.StartConsumer(e, clientMode{coordinator})
 	consumer := &Consumer{
 		Consumer:         shared,
 		cluster:          c,
@@ -44,11 +46,11 @@ func (c *Cluster) NewConsumer(e event.ConsumerStarted) (*Consumer, error) {
 
 // clientMode implements client.Mode. Every request reaches the coordinator at once, and a consumer
 // keeps nothing about a partition besides its position.
-type clientMode struct{}
+type clientMode struct{ coordinator *sim.Coordinator }
 
-func (clientMode) PlanExchange(api string) client.Exchange  { return client.Exchange{API: api} }
-func (clientMode) ExchangeEnded(client.Exchange, kerr.Code) {}
-func (clientMode) PartitionsGivenUp([]*meta.Partition)      {}
+func (m clientMode) Send(x *client.Exchange) { x.Deliver(m.coordinator, client.Delivery{}, x.End) }
+
+func (clientMode) PartitionsGivenUp([]*meta.Partition) {}
 
 // Subscribe adds a topic to those that the consumer reads. Unless it is a member, it finds its
 // position in each partition that is new to it.
@@ -93,7 +95,8 @@ func (c *Consumer) findPositions(partitions []*meta.Partition, isRetry bool) {
 	if len(partitions) == 0 {
 		return
 	}
-	offsets, _ := c.FetchCommitted(partitions) // it fails only for a member that has ended
+	var offsets []client.CommittedOffset // none only for a member that has ended
+	c.FetchCommitted(partitions, func(found []client.CommittedOffset, _ kerr.Code) { offsets = found })
 	for _, committed := range offsets {
 		p := committed.Partition
 		if committed.IsUnstable {
@@ -165,6 +168,7 @@ func (c *Consumer) Commit(partitions []*meta.Partition) (last kerr.Code) {
 	return last
 }
 
-func (c *Consumer) sendCommit(commit client.Commit) kerr.Code {
-	return c.SendCommit(client.Exchange{API: "OffsetCommit"}, commit)
+func (c *Consumer) sendCommit(commit client.Commit) (outcome kerr.Code) {
+	c.SendCommit(commit, func(code kerr.Code, _ bool) { outcome = code })
+	return outcome
 }

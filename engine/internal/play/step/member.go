@@ -50,11 +50,11 @@ func (c *Consumer) sendsHeartbeats() bool {
 }
 
 // heartbeat sends a heartbeat, and reports whether the response was news.
-func (c *Consumer) heartbeat() bool {
-	outcome, isNews := c.Member.Heartbeat()
-	if isNews {
+func (c *Consumer) heartbeat() (isNews bool) {
+	c.Member.Heartbeat(func(outcome kerr.Code) {
+		isNews = true
 		c.handleError(outcome)
-	}
+	})
 	return isNews
 }
 

@@ -19,6 +19,7 @@
 //	retry.go, damage.go                what follows a transient error, and a damaged batch
 //	groups.go, transactions.go         the two coordinators
 //	coordinators.go                    their start and their timer
+//	replicatedgroups.go                the group coordinator of a log that has followers
 //	runner.go, statelog.go             how each runs its state machine; its log
 //	markers.go                         the end of a transaction in its partitions
 package broker
@@ -201,8 +202,20 @@ func (b *Broker) Poll() (err error) {
 	return err
 }
 
-// NextDeadline returns the earliest time at which a waiting request times out.
-func (b *Broker) NextDeadline() (ms int64, ok bool) { return b.waiting.NextDeadline() }
+// NextDeadline returns the earliest time at which a waiting request times out or, in a broker that
+// replicates, its groups have a deadline.
+func (b *Broker) NextDeadline() (ms int64, ok bool) {
+	ms, ok = b.waiting.NextDeadline()
+	c := b.groups.Load()
+	if c == nil || !b.replicates() {
+		return ms, ok
+	}
+	groupsMs, hasGroups := c.NextDeadline()
+	if hasGroups && (!ok || groupsMs < ms) {
+		return groupsMs, true
+	}
+	return ms, ok
+}
 
 // Close syncs and closes all partitions. Waiting requests get no response. After OpenRoot it also
 // records the clean stop, and unlocks the data root.

@@ -45,12 +45,16 @@ const scenarioSegmentBytes = 16 << 10
 func anyPartition(group.Partition) bool { return true }
 
 // OpenCoordinator starts a coordinator that is a broker of its own, with its log in the root of
-// fsys. Its groups never expire, and it takes a commit in any partition.
-func OpenCoordinator(fsys vfs.FS, nowMs func() int64, initialDelayMs int64,
+// fsys. It takes a commit in any partition.
+func OpenCoordinator(fsys vfs.FS, nowMs func() int64, settings group.Settings,
 	hooks GroupHooks) (*Coordinator, error) {
-	cluster := meta.NewCluster(meta.Settings{SegmentBytes: scenarioSegmentBytes, Compacts: true,
-		Transactions: true, Groups: group.Settings{MaxGroupBytes: scenarioSegmentBytes * 3 / 4,
-			InitialRebalanceDelayMs: initialDelayMs}})
+	settings.MaxGroupBytes = scenarioSegmentBytes * 3 / 4
+	cluster := meta.NewCluster(meta.Settings{
+		SegmentBytes: scenarioSegmentBytes,
+		Compacts:     true,
+		Transactions: true,
+		Groups:       settings,
+	})
 	b := New(Config{Metadata: cluster, FS: fsys, NowMs: nowMs, Groups: hooks})
 	t, err := b.hostInternal(OffsetsTopic)
 	if err == nil {

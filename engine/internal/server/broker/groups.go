@@ -74,7 +74,7 @@ func (b *Broker) startGroups(t *meta.Topic, exists func(group.Partition) bool) e
 func (c *Coordinator) loadGroups() (machine, error) {
 	hooks, nowMs := c.broker.cfg.Groups, c.broker.cfg.NowMs()
 	cfg := group.Config{Settings: c.broker.cfg.Metadata.Settings.Groups, Exists: c.exists,
-		NewMemberID: hooks.NewMemberID}
+		NewMemberID: hooks.NewMemberID, HasFollowers: c.broker.replicates()}
 	if cfg.NewMemberID == nil {
 		cfg.NewMemberID = c.newMemberID
 	}
@@ -137,6 +137,8 @@ func (c *Coordinator) Sync(s *group.Sync) {
 	_, err := c.call(func(g *group.Coordinator, nowMs int64) { taken = true; g.Sync(s, nowMs) })
 	if !taken {
 		s.Deliver(err)
+	} else if err == nil && s.AwaitsReplicas {
+		c.replicateAssignment(s)
 	}
 }
 

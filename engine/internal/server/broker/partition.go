@@ -68,7 +68,7 @@ func (b *Broker) newPartition(m *meta.Partition, log *partition.Partition) *Part
 	s, c := m.Topic.Settings(), &b.cfg
 	p := &Partition{Partition: m, Log: log, Known: meta.UnknownLeadership, broker: b,
 		replica: replica.New(
-			replica.Config{Count: int(s.Replicas), MinISR: int(max(s.MinISR, 1)),
+			replica.Config{Count: int(s.Replicas), MinISR: m.EffectiveMinISR(s),
 				LagTimeMaxMs:            cmp.Or(s.ReplicaLagTimeMaxMs, replica.DefaultLagTimeMaxMs),
 				FetchMaxBytes:           int(cmp.Or(s.ReplicaFetchMaxBytes, replica.DefaultFetchMaxBytes)),
 				TruncateToHighWatermark: s.TruncateToHighWatermark},
@@ -90,7 +90,7 @@ func (p *Partition) Settings() *meta.Settings { return p.settings.Load() }
 func (p *Partition) Reconfigure(s *meta.Settings) (err error) {
 	p.settings.Store(s)
 	if p.broker.replicates() {
-		p.replica.Reconfigure(int(max(s.MinISR, 1)), !syncsEachBatch(s))
+		p.replica.Reconfigure(p.EffectiveMinISR(s), !syncsEachBatch(s))
 		if syncsEachBatch(s) { // the high watermark cannot pass the records that are still unsynced
 			err = p.flushByCount(s, p.Log.LogEnd())
 		}

@@ -18,15 +18,19 @@ func (p *Partition) ApplyRole(l meta.Leadership) error {
 		return nil
 	}
 	defer p.committed()
+	var err error
 	switch {
 	case isNewEpoch && leads:
-		return p.replica.Lead(l.Epoch, l.ISR)
+		err = p.replica.Lead(l.Epoch, l.ISR)
 	case isNewEpoch:
-		return p.replica.Follow(l.Epoch)
+		err = p.replica.Follow(l.Epoch)
 	case leads:
 		p.replica.SetISR(l.ISR)
 	}
-	return nil
+	if err == nil && isNewEpoch && p.IsOffsetsLog() {
+		err = p.changeCoordinator(leads)
+	}
+	return err
 }
 
 // NextFetch returns the request that this follower sends to its leader next.

@@ -55,7 +55,7 @@ func (l stateLog) append(records []record, nowMs int64) (a appended, _ error) {
 	const recordOverhead = 16
 	for len(records) > 0 {
 		p, producer := l.partitionOf(records[0].owner), records[0].producer
-		room := min(p.Topic.Settings().SegmentBytes/2, 512<<10)
+		room := min(p.Settings().SegmentBytes/2, 512<<10)
 		var next []batch.NewRecord
 		for _, r := range records {
 			room -= int64(recordOverhead + len(r.key) + len(r.value))
@@ -77,6 +77,7 @@ func (l stateLog) append(records []record, nowMs int64) (a appended, _ error) {
 			p.withdrawLost() // by the sync of a roll
 			return a, r.Err
 		}
+		p.changed() // a follower's fetch may wait for it
 		if a.end = r.Last + 1; len(p.Log.Segments()) > segments {
 			a.rolled = append(a.rolled, p)
 		}
@@ -109,8 +110,9 @@ func (ends logEnds) settle() (err error) {
 }
 
 // compactRolled compacts partitions without waiting for Clean, since commits can come much faster.
+// A broker that replicates leaves that to its cleaner, which its followers need anyway.
 func (b *Broker) compactRolled(rolled []*Partition) {
-	if len(rolled) == 0 || !b.cleaning.TryLock() {
+	if len(rolled) == 0 || b.replicates() || !b.cleaning.TryLock() {
 		return
 	}
 	defer b.cleaning.Unlock()
@@ -156,11 +158,22 @@ func (l stateLog) replay(visit func(e logEntry, belongs func(owner string) bool)
 	return nil
 }
 
-// eachEntry visits the entries below the high watermark.
+// eachEntry visits the entries below the high watermark. In a broker that replicates it visits
+// them all, because a new leader's high watermark may be behind what was acknowledged.
 func (p *Partition) eachEntry(visit func(logEntry)) (err error) {
+	const maxBytes = 1 << 20
+	end := p.Log.HighWatermark()
+	if p.broker.replicates() {
+		end = p.Log.LogEnd()
+	}
 	var data []byte
-	for offset := p.Log.Start(); offset < p.Log.HighWatermark(); {
-		if data, err = p.Log.Fetch(data[:0], offset, 1<<20, true); err != nil || len(data) == 0 {
+	for offset := p.Log.Start(); offset < end; {
+		if p.broker.replicates() {
+			data, err = p.Log.FetchUncommitted(data[:0], offset, maxBytes)
+		} else {
+			data, err = p.Log.Fetch(data[:0], offset, maxBytes, true)
+		}
+		if err != nil || len(data) == 0 {
 			return err
 		}
 		for rest := batch.Batch(data); len(rest) > 0; rest = rest[rest.Size():] {

@@ -51,7 +51,7 @@ func (c *Controller) AlterPartition(req AlterPartition) Outcome {
 //
 // Source: ReplicationControlManager.electLeader, 4.1.0.
 func (c *Controller) Elect(p *meta.Partition, unclean bool) kerr.Code {
-	cause, needed, failure := PreferredElection, p.Leader != c.replicaAt(p, 0),
+	cause, needed, failure := PreferredElection, p.Leader != p.ReplicaAt(0),
 		kerr.PreferredLeaderNotAvailable
 	if unclean {
 		cause, needed, failure = UncleanElection, p.Leader == meta.NoLeader,
@@ -128,7 +128,7 @@ func (c *Controller) update(change Change, isr replica.Set) bool {
 // Source: PartitionChangeBuilder.maybePopulateTargetElr, 4.1.0.
 func (c *Controller) eligible(p *meta.Partition, isr replica.Set) replica.Set {
 	s := p.Topic.Settings()
-	if s.ELRVersion == 0 || int64(isr.Len()) >= min(max(s.MinISR, 1), s.Replicas) {
+	if s.ELRVersion == 0 || isr.Len() >= p.EffectiveMinISR(s) {
 		return 0
 	}
 	return (p.ISR | p.ELR) &^ isr
@@ -155,22 +155,17 @@ func (c *Controller) choose(p *meta.Partition, l meta.Leadership,
 	switch first := c.firstOf(p, candidates); {
 	case first == meta.NoLeader:
 		return first, ""
-	case candidates.Has(l.Leader) && (cause != PreferredElection || first != c.replicaAt(p, 0)):
+	case candidates.Has(l.Leader) && (cause != PreferredElection || first != p.ReplicaAt(0)):
 		return l.Leader, ""
 	default:
 		return first, source
 	}
 }
 
-// replicaAt returns a replica by its place in the partition's assignment. The first is preferred.
-func (c *Controller) replicaAt(p *meta.Partition, place int) replica.ID {
-	return replica.ID((int(p.Index) + place) % len(c.brokers))
-}
-
 // firstOf returns the first of some replicas in the assignment, or meta.NoLeader.
 func (c *Controller) firstOf(p *meta.Partition, some replica.Set) replica.ID {
-	for place := range c.brokers {
-		if id := c.replicaAt(p, place); some.Has(id) {
+	for place := range p.ReplicationFactor() {
+		if id := p.ReplicaAt(place); some.Has(id) {
 			return id
 		}
 	}

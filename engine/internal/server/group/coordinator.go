@@ -58,6 +58,9 @@ type Config struct {
 	Settings
 	NewMemberID func(prefix string) string // a different one each time
 	Exists      func(Partition) bool
+
+	// HasFollowers makes a rebalance wait for SettleAssignment.
+	HasFollowers bool
 }
 
 // Output is what the calls since the last Take ask of the broker. It appends the records and makes

@@ -17,7 +17,19 @@ type Record struct {
 
 // store writes a group with its members. As in Kafka, that happens when it is created by a join,
 // gets an assignment, replaces a static member or becomes empty. A restart forgets the rest.
-func (c *Coordinator) store(g *group) {
+func (c *Coordinator) store(g *group) { c.write(g.record()) }
+
+// storeAssignment writes a group as it will be once its members have a new assignment.
+func (c *Coordinator) storeAssignment(g *group, assignments map[string][]byte) {
+	stored := g.record()
+	stored.Timestamp = c.nowMs
+	for i, m := range stored.Members {
+		stored.Members[i].Assignment = own(assignments[m.ID])
+	}
+	c.write(stored)
+}
+
+func (g *group) record() kafkafmt.GroupMetadata {
 	stored := kafkafmt.GroupMetadata{Group: g.id, Deleted: g.state == Dead,
 		ProtocolType: g.protocolType, Protocol: g.protocol, Leader: g.summary().Leader,
 		Generation: g.generation, Timestamp: g.stateMs}
@@ -27,8 +39,12 @@ func (c *Coordinator) store(g *group) {
 			RebalanceTimeoutMs: m.rebalanceTimeoutMs, SessionTimeoutMs: m.sessionTimeoutMs,
 			Subscription: m.metadata(g.protocol), Assignment: m.Assignment})
 	}
+	return stored
+}
+
+func (c *Coordinator) write(stored kafkafmt.GroupMetadata) {
 	key, value := stored.Encode()
-	c.out.Records = append(c.out.Records, Record{g.id, key, value})
+	c.out.Records = append(c.out.Records, Record{stored.Group, key, value})
 }
 
 func (c *Coordinator) storeOffset(g *group, o Offset) {

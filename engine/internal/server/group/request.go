@@ -44,6 +44,9 @@ type Sync struct {
 	ProtocolType, Protocol *string           // checked unless nil
 	Assignments            map[string][]byte // the leader's, by member id
 
+	// The coordinator sets this if it has written the Assignments, and needs SettleAssignment.
+	AwaitsReplicas bool
+
 	Result SyncResult
 	Done   func() // as in Join
 }

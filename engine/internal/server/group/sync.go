@@ -72,7 +72,11 @@ func (c *Coordinator) sync(g *group, m *member, s *Sync) error {
 		g.phaseEndMs = never
 	}
 	if assigns {
-		c.assign(g, s.Assignments)
+		c.storeAssignment(g, s.Assignments)
+		s.AwaitsReplicas = c.cfg.HasFollowers
+		if !s.AwaitsReplicas {
+			c.assign(g, s.Assignments)
+		}
 	} else if g.state == Stable {
 		s.Result, m.sync = g.syncResult(m), nil // it has not waited, so its session goes on
 		c.out.Replies = append(c.out.Replies, s)
@@ -80,14 +84,32 @@ func (c *Coordinator) sync(g *group, m *member, s *Sync) error {
 	return nil
 }
 
-// assign stores the leader's assignment, and passes it on to the members that wait for it.
+// SettleAssignment takes the outcome of replicating the record of a Sync that AwaitsReplicas. The
+// members get their shares, or else the error and another rebalance.
+func (c *Coordinator) SettleAssignment(s *Sync, outcome error, nowMs int64) {
+	c.advance(nowMs)
+	g := c.groups[s.Group]
+	if g == nil || g.state != CompletingRebalance || g.generation != s.Generation {
+		return
+	}
+	if outcome == nil {
+		c.assign(g, s.Assignments)
+	} else {
+		for _, m := range g.members {
+			c.answerSync(m, SyncResult{Err: outcome})
+		}
+		c.rebalance(g, Event{Cause: NotReplicated, Member: s.MemberID})
+	}
+	c.account(g)
+}
+
+// assign passes the leader's assignment on to the members that wait for it.
 func (c *Coordinator) assign(g *group, assignments map[string][]byte) {
 	for _, m := range g.members {
 		m.Assignment = own(assignments[m.ID])
 		c.answerSync(m, g.syncResult(m))
 	}
 	g.state, g.stateMs = Stable, c.nowMs
-	c.store(g)
 	c.emit(g, Event{Kind: Assigned})
 }
 

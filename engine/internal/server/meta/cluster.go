@@ -9,7 +9,6 @@ import (
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/group"
-	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/kerr"
 )
 
@@ -38,7 +37,7 @@ func PartitionName(topic string, index int32) string {
 }
 
 // Cluster is the metadata that all brokers of a cluster share. Every broker has a replica of every
-// partition.
+// partition, but see Partition.ReplicationFactor.
 //
 // Concurrency: one goroutine at a time may add, change or remove topics, beside any number of
 // readers. An election needs the only access.
@@ -161,10 +160,10 @@ func (c *Cluster) NewPartitions(t *Topic, total int64) (added []*Partition, _ er
 			"raise max.partitions", c.Settings.MaxPartitions))
 	}
 	for i := have; i < total; i++ {
-		added = append(added, &Partition{Topic: t, Index: int32(i),
-			name: PartitionName(t.Name, int32(i)),
-			Leadership: Leadership{Leader: replica.ID(i % c.Settings.Replicas),
-				ISR: 1<<c.Settings.Replicas - 1}})
+		p := &Partition{Topic: t, Index: int32(i), name: PartitionName(t.Name, int32(i))}
+		p.Leader = p.ReplicaAt(0)
+		p.ISR = p.Replicas()
+		added = append(added, p)
 	}
 	return added, nil
 }

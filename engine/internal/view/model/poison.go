@@ -31,7 +31,7 @@ func (m *Model) processingFailed(p *Partition, e event.ProcessingFailed) {
 	failed := c.Polled[0]
 	if e.Policy == event.RetryOnError {
 		c.stuck[p] = Stuck{failed, e.Attempt}
-		c.Positions[p] = e.Offset
+		c.Positions[p] = e.Position
 		c.releasePolled(p)
 		return
 	}

@@ -1,0 +1,220 @@
+package kafka
+
+import (
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/fault"
+	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/kerr"
+)
+
+// joinGraceMs is how much longer than the rebalance timeout a member waits for JoinGroup.
+const joinGraceMs = 5000
+
+// brokerLink implements coordinatorLink for groups that live on the brokers. It asks any broker who
+// coordinates, and opens a separate connection to that one. After a failure it asks again.
+//
+// Source: AbstractCoordinator, 4.1.0.
+type brokerLink struct {
+	loop  *Loop
+	peers []*peer // by broker ID; the network has others for fetches
+
+	coordinator *peer // nil while it is not known
+	isFound     bool  // the consumer has connected to it
+	wasFound    bool  // or to an earlier one
+	heardMs     int64 // when it was named, a generation began, or it last accepted a heartbeat
+
+	// The search.
+	lookup        *findCoordinatorCall // from the request until a turn has handled its outcome
+	failedLookups int
+	nextLookupMs  int64
+
+	// What has happened since the last turn. A frozen process notices none of it.
+	ended  []*groupCall
+	broken event.Break
+
+	closer *closer // nil before beginClose
+}
+
+func newBrokerLink(l *Loop) *brokerLink {
+	k := &brokerLink{loop: l}
+	for _, b := range l.cluster.brokers {
+		p := newPeer(l.network, b)
+		p.onDisconnect = func(why event.Break) { k.broken = why }
+		k.peers = append(k.peers, p)
+	}
+	return k
+}
+
+func (k *brokerLink) isLost() bool { return k.coordinator == nil }
+
+func (k *brokerLink) readyOrFind() bool {
+	if k.coordinator != nil {
+		return k.coordinator.canSend()
+	}
+	if k.lookup == nil && k.loop.wakeup.dueOrSchedule(k.nextLookupMs) {
+		k.sendLookup()
+	}
+	return false
+}
+
+func (k *brokerLink) sendLookup() {
+	l := k.loop
+	to := l.network.findReadyBroker()
+	if to == nil {
+		return
+	}
+	l.network.peers[to.ID].lastTriedMs = l.cluster.NowMs() // so that a retry prefers another broker
+	lookup := newFindCoordinatorCall(l.Group)
+	k.lookup = lookup
+	l.network.send(to, &lookup.call, func(why event.Break) {
+		lookup.hasEnded = true
+		if why != event.Unbroken {
+			lookup.err = client.NetworkException
+		}
+	})
+}
+
+// endLookup starts to connect to the broker that a response has named.
+func (k *brokerLink) endLookup() {
+	lookup := k.lookup
+	k.lookup = nil
+	switch {
+	case fault.Retriable(lookup.err):
+		k.retryLookup(event.CoordinatorMissing{Err: lookup.err})
+	case lookup.err != kerr.None:
+		k.loop.throwFor(nil, lookup.err)
+	case k.peers[lookup.coordinator.ID].isBackingOff:
+		k.nextLookupMs = k.loop.cluster.NowMs() + consumerBackoffMs
+	default:
+		k.coordinator = k.peers[lookup.coordinator.ID]
+		k.heardMs = k.loop.cluster.NowMs()
+		k.coordinator.connect()
+	}
+}
+
+// retryLookup backs off. Only the first failure in a row leaves an event.
+func (k *brokerLink) retryLookup(e event.CoordinatorMissing) {
+	l := k.loop
+	if k.failedLookups == 0 {
+		e.Consumer = l.Self()
+		l.cluster.Emit(nil, e)
+	}
+	k.nextLookupMs = l.cluster.NowMs() + backoff(consumerBackoffMs, maxBackoffMs, k.failedLookups)
+	k.failedLookups++
+}
+
+func (k *brokerLink) send(x *client.Exchange) {
+	if k.closer != nil {
+		k.closer.send(x)
+		return
+	}
+	l := k.loop
+	timeoutMs := l.Settings.RequestTimeoutMs
+	switch x.API {
+	case client.JoinGroupAPI:
+		timeoutMs = max(timeoutMs, l.Settings.MaxPollIntervalMs+joinGraceMs)
+	case client.SyncGroupAPI:
+		k.heardMs = l.cluster.NowMs()
+	}
+	req := newGroupCall(l, x)
+	k.coordinator.send(&req.call, timeoutMs, func(why event.Break) {
+		req.isAnswered = why == event.Unbroken
+		k.ended = append(k.ended, req)
+	})
+}
+
+func (k *brokerLink) beginTurn() {
+	k.checkConnection()
+	k.endCalls()
+	k.checkSession()
+	if k.lookup != nil && k.lookup.hasEnded {
+		k.endLookup()
+	}
+}
+
+func (k *brokerLink) checkConnection() {
+	l := k.loop
+	switch {
+	case k.coordinator == nil:
+	case k.broken != event.Unbroken:
+		k.lose(event.CoordinatorLost{Why: k.broken})
+	case k.coordinator.isConnected && !k.isFound:
+		l.cluster.Emit(nil, event.CoordinatorFound{
+			Consumer: l.Self(),
+			Broker:   k.coordinator.broker.Name,
+			First:    !k.wasFound,
+		})
+		k.isFound = true
+		k.wasFound = true
+		k.failedLookups = 0
+	}
+}
+
+// endCalls passes the outcomes that have arrived to the consumer. An error about the coordinator
+// closes the connection, which ends the other calls on it too.
+func (k *brokerLink) endCalls() {
+	l := k.loop
+	nowMs := l.cluster.NowMs()
+	for len(k.ended) > 0 {
+		req := k.ended[0]
+		k.ended = k.ended[1:]
+		outcome := req.outcome()
+		l.pauseAfter(outcome, len(req.faults) > 0, 0)
+		req.exchange.End(outcome)
+
+		api := req.exchange.API
+		switch {
+		case isCoordinatorError(outcome) && k.coordinator != nil:
+			k.lose(event.CoordinatorLost{Err: outcome})
+		case api == client.HeartbeatAPI && (outcome == kerr.None || outcome == kerr.RebalanceInProgress):
+			k.heardMs = nowMs
+		case api == client.OffsetCommitAPI:
+			// With a very short interval, the turn for each response would send the next auto-commit.
+			l.NextAutoCommitMs = max(l.NextAutoCommitMs, nowMs+pollTimeoutMs)
+		}
+	}
+}
+
+// checkSession gives up a coordinator that has accepted no heartbeat for session.timeout.ms.
+func (k *brokerLink) checkSession() {
+	l := k.loop
+	if k.coordinator == nil || !l.IsMember || !l.Member.InGeneration() {
+		return
+	}
+	if l.wakeup.dueOrSchedule(k.heardMs + l.Settings.SessionTimeoutMs) {
+		k.lose(event.CoordinatorLost{})
+	}
+}
+
+// lose forgets the coordinator, and closes the connection to it.
+func (k *brokerLink) lose(e event.CoordinatorLost) {
+	old := k.coordinator
+	if old.conn != nil {
+		old.disconnect(event.Reset)
+	}
+	if k.isFound {
+		e.Consumer = k.loop.Self()
+		e.Broker = old.broker.Name
+		k.loop.cluster.Emit(nil, e)
+	} else {
+		k.retryLookup(event.CoordinatorMissing{Broker: old.broker.Name})
+	}
+	k.coordinator = nil
+	k.isFound = false
+	k.broken = event.Unbroken
+}
+
+func (k *brokerLink) endTurn() error {
+	if k.closer != nil {
+		return k.closer.err
+	}
+	return nil
+}
+
+func (k *brokerLink) beginClose() { k.closer = newCloser(k.loop, k.coordinator) }
+
+func (k *brokerLink) disconnect() {
+	for _, p := range k.peers {
+		p.close()
+	}
+}

@@ -1,0 +1,51 @@
+package sim
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/server/group"
+	"kaenlog/engine/internal/server/meta"
+)
+
+// memberIDs hands out the member ids of all coordinators, and remembers whose they are.
+type memberIDs struct {
+	owners  map[string]event.Consumer
+	joining event.Consumer // whose JoinGroup is being handled
+	latest  string         // the id that it has got, if any
+}
+
+// newID returns an id that sorts as the member's name does: no character of a name sorts before a
+// space.
+func (m *memberIDs) newID(string) string {
+	m.latest = m.joining.Name + " " + strconv.Itoa(len(m.owners)+1)
+	m.owners[m.latest] = m.joining
+	return m.latest
+}
+
+func (m *memberIDs) share(id string) event.Share { return event.Share{ID: id, Member: m.owners[id]} }
+
+// Shares returns a group's members by id, with their assignments.
+func (c *Cluster) Shares(members []group.Member) (all []event.Share) {
+	for _, m := range members {
+		share := c.members.share(m.ID)
+		share.Partitions = PartitionNames(c.PartitionsIn(m.Assignment))
+		all = append(all, share)
+	}
+	slices.SortFunc(all, func(a, b event.Share) int { return strings.Compare(a.ID, b.ID) })
+	return all
+}
+
+// PartitionsIn decodes an assignment.
+func (c *Cluster) PartitionsIn(assignment []byte) (all []*meta.Partition) {
+	topics, _ := kafkafmt.ParseAssignment(assignment) // a Member has encoded it
+	for _, t := range topics {
+		for _, index := range t.Partitions {
+			all = append(all, c.metadata.Topic(t.Topic).Partitions()[index])
+		}
+	}
+	return all
+}
