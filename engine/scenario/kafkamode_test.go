@@ -28,6 +28,9 @@ func TestStepModeNamesKafkaModeForWhatItLacks(t *testing.T) {
 		"producer p linger.ms=1", "consumer c max.poll.records=1",
 		"consumer c --rate 1/s", "consumer c --commit before", "config network.latency.ms=5",
 		"config delivery.timeout.ms=5", "topic t flush.messages=1", "expect elr=",
+		"slow A 1s", "reset g 0", "consumer c --fail-on a", "expect coordinator=A",
+		"config offsets.topic.replication.factor=1", "config offsets.retention.minutes=1",
+		"config partition.assignment.strategy=range,roundrobin", "topic orders flush.messages=1",
 		"config mode=kafka flush.messages=1; config mode=step"} {
 		refuses(t, line, scenario.CodeSyntax, "mode=kafka")
 	}
@@ -56,6 +59,14 @@ func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
 		"missing NAME":   {"producer acks=1", "consumer max.poll.records=1"},
 		"without spaces": {"fault Produce, drop-request"},
 		"drop-request":   {"fault Produce"},
+
+		"add --fail-on":    {"consumer c --on-error skip"},
+		"one value":        {"consumer c --fail-on a --fail-on b"},
+		"without its key":  {"consumer c --fail-on k=a", "consumer c --fail-on a,b"},
+		"with commas":      {"config partition.assignment.strategy=range,sticky"},
+		"rate NAME":        {"slow ann 5s"},
+		"missing DURATION": {"slow C"},
+		"reset GROUP":      {"reset g", "reset g --to-earliest", "seek 0 --group g"},
 	} {
 		for _, line := range lines {
 			refuses(t, kafka+line, scenario.CodeSyntax, want)
@@ -75,6 +86,15 @@ func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
 		"consumer c --group g; seek 0":                   "wait until",
 		"load 1/s --from p":                              "there is no producer p",
 		"consumer c --group g heartbeat.interval.ms=45s": "must be below",
+
+		"send a; kill app; send b":                      "again with producer app",
+		"producer p; kill p; load 1/s":                  "again with producer p",
+		"producer p; kill p; kill p":                    "has been killed",
+		"config replicas=1; slow A 1s":                  "replicas",
+		"topic orders":                                  "settings to change",
+		"crash controller; topic orders retention.ms=1": "needs the controller",
+
+		"config partitions=2; topic orders partitions=1 retention.ms=1": "higher partitions",
 	} {
 		refuses(t, kafka+lines, scenario.CodeImpossible, want)
 	}
@@ -84,6 +104,14 @@ func TestTheNewWordsAreStillNamesAndRecords(t *testing.T) {
 	passes(t, "config mode=step; producer acks=1; consumer —rate; consumer controller --group kill; "+
 		"topic load; send stop mode=kafka —keys; expect log=stop,kafka,—keys")
 	passes(t, kafka+"consumer a; kill a; kill b; wait 15s; expect isr=A,C")
+}
+
+func TestAListOfAssignorsKeepsItsOrderWithoutRepeats(t *testing.T) {
+	const setting = "config partition.assignment.strategy="
+	got := play(kafka+setting+"RoundRobin, range,roundrobin", scenario.Options{}).Text()
+	if !strings.Contains(got, setting+"roundrobin,range\n") {
+		t.Errorf("got the transcript\n%s", got)
+	}
 }
 
 func TestTheModeMayFollowItsSettings(t *testing.T) {
@@ -100,7 +128,8 @@ func TestTheModeMayFollowItsSettings(t *testing.T) {
 func TestHelpAndCompletionFollowTheMode(t *testing.T) {
 	sessions := []*scenario.Session{play("", scenario.Options{}), play(kafka, scenario.Options{})}
 	for line, want := range map[string][2]string{
-		"res":                   {"resend restart", "restart"},
+		"res":                   {"resend restart", "reset restart"},
+		"reset g e":             {"earliest", "earliest"},
 		"lo":                    {"lookup", "load lookup"},
 		"restart co":            {"coordinator", "coordinator controller"},
 		"producer p lin":        {"", "linger.ms="},

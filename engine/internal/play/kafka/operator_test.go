@@ -100,11 +100,12 @@ func TestASlowFollowerDelaysAcks(t *testing.T) {
 		unharmed    = "wait 100s; expect isr=A,B,C failed= slowest-ack="
 	)
 	playEach(t, map[string]string{
-		"one send":            cluster + "wait 100ms; slow C 2s; send a; wait 3s; expect slowest-ack=2s..2.1s",
-		"2s":                  cluster + loaded + "slow C 2s;" + unharmed + "10s..12.1s",
-		"5s":                  cluster + loaded + "slow C 5s;" + unharmed + "25s..30.1s",
-		"2s with one request": cluster + oneInFlight + loaded + "slow C 2s;" + unharmed + "2s..4.1s",
-		"5s with one request": cluster + oneInFlight + loaded + "slow C 5s;" + unharmed + "5s..10.1s",
+		"one send": cluster + "wait 100ms; slow C 2s; send a; wait 3s;" +
+			"expect slowest-ack=2s..2.1s",
+		"2s":              cluster + loaded + "slow C 2s;" + unharmed + "10s..12.1s",
+		"5s":              cluster + loaded + "slow C 5s;" + unharmed + "25s..30.1s",
+		"2s, one request": cluster + oneInFlight + loaded + "slow C 2s;" + unharmed + "2s..4.1s",
+		"5s, one request": cluster + oneInFlight + loaded + "slow C 5s;" + unharmed + "5s..10.1s",
 		"40s": cluster + loaded + `slow C 40s; wait 38s; expect isr=A,B,C; wait 2s; expect isr=A,B
 			wait 60s; expect slowest-ack=38s..40s acknowledged-count=212 duplicated=
 			heal; wait 23s; expect isr=A,B; wait 3s; expect isr=A,B,C`,
