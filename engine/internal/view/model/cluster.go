@@ -27,12 +27,20 @@ type Broker struct {
 	Wiped    bool // it has an empty disk, and has not started on it yet
 	Fenced   bool // as the controller sees it
 
+	Slow event.Slowed // zero unless its fetches are delayed
+
 	starting bool
 	defunct  bool // the process that the controller knows has ended
 }
 
 // Reachable reports whether the broker can exchange fetches with the others.
 func (b *Broker) Reachable() bool { return b.Up && !b.Isolated }
+
+// IsSlow reports whether the broker's fetches are delayed.
+func (b *Broker) IsSlow() bool { return b.Slow.DelayMs > 0 }
+
+// IsDefunct reports whether the process that the controller knows has ended. Another may run.
+func (b *Broker) IsDefunct() bool { return b.defunct }
 
 // Unsynced returns the bytes of the broker's logs that are only in the page cache.
 func (b *Broker) Unsynced() (size int64) {
@@ -54,6 +62,8 @@ func (b *Broker) apply(what any) {
 	switch what := what.(type) {
 	case event.Isolation:
 		b.Isolated, b.CutOff = what.Isolated, what.Isolated && what.FromController
+	case event.Slowed:
+		b.Slow = what
 	case event.Starting:
 		b.starting = true
 	case event.Started:
@@ -101,6 +111,8 @@ func (b *Broker) halt() {
 type Topic struct {
 	event.TopicCreated
 	Partitions []*Partition
+
+	FormerMinISR int // Partition.MinISR before the last change of its settings
 }
 
 // Partition is a partition as the controller knows it.
@@ -169,6 +181,8 @@ func (m *Model) applyMetadata(e event.Event) {
 		}
 	case event.TopicCreated:
 		m.Topics = append(m.Topics, &Topic{TopicCreated: what})
+	case event.TopicAltered:
+		m.alterTopic(what)
 	case event.PartitionCreated:
 		t := m.Topic(what.Topic)
 		p = &Partition{Name: e.Partition, Topic: t, Index: int32(len(t.Partitions)), ISR: what.ISR}
@@ -194,6 +208,16 @@ func (m *Model) applyMetadata(e event.Event) {
 	case event.ControllerPower:
 		m.ControllerDown = !what.Up
 	}
+}
+
+func (m *Model) alterTopic(e event.TopicAltered) {
+	if e.Topic == meta.OffsetsTopic {
+		m.OffsetsLog.MinISR = min(int(e.Settings.MinISR), m.OffsetsLog.Replicas.Len())
+		return
+	}
+	t := m.Topic(e.Topic)
+	t.FormerMinISR = t.Partitions[0].MinISR()
+	t.Settings = e.Settings
 }
 
 // Broker returns the broker of that name, or nil. The same goes for Topic and Partition.

@@ -38,7 +38,7 @@ type Run struct {
 	Coordinator      *Broker // that it has found, or nil
 	LacksCoordinator bool    // it has lost its coordinator, or searched for one in vain
 
-	stuck      map[*Partition]Stuck
+	stuck      map[*Partition]Read
 	dropped    []Read // at its end, and not skipped so far
 	subscribed []*Partition
 	memberID   string // the last that the coordinator has given it
@@ -138,7 +138,7 @@ func (m *Model) startConsumer(e event.ConsumerStarted) {
 		Membership:      event.Membership{Generation: -1},
 		Group:           g,
 		Positions:       map[*Partition]int64{},
-		stuck:           map[*Partition]Stuck{},
+		stuck:           map[*Partition]Read{},
 	}
 	m.consumers[e.Name], m.consumers[""] = c, c
 	m.runs, g.Consumers = append(m.runs, c.Run), append(g.Consumers, c)

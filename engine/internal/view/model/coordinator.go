@@ -94,8 +94,19 @@ func (g *Group) forget() {
 	g.Leader = nil
 	g.Listed = nil
 	g.Owners = nil
-	g.Forgotten = g.commits
+	g.forgotten = g.commits
 	g.commits = map[*Partition]int64{}
+}
+
+// LostCommits returns the partitions whose commits have just expired, or are missing from what a
+// new coordinator has just loaded.
+func (g *Group) LostCommits() (lost []*Partition) {
+	for _, p := range PartitionsOf(g.Topics) {
+		if offset, ok := g.forgotten[p]; ok && g.Committed(p) < offset {
+			lost = append(lost, p)
+		}
+	}
+	return lost
 }
 
 func (m *Model) storeOffsets(e event.GroupOffsets) {

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -19,13 +20,12 @@ type Group struct {
 	// What the coordinator knows. It lists a restarted member twice, until the old run expires.
 	State      group.State // Dead until somebody joins or commits
 	Generation int32
+	Assignor   string          // that the members have last chosen, or ""
 	Leader     *Run            // or nil
 	Listed     []Listing       // oldest first
 	Owners     map[string]*Run // by partition, in the last assignment
 
-	// Forgotten has the commits from before they last expired, or a new coordinator loaded its own.
-	Forgotten map[*Partition]int64
-
+	forgotten map[*Partition]int64 // the commits before the last call of forget
 	commits   map[*Partition]int64
 	progress  map[*Partition]progress
 	work      map[*Partition]int64 // how often it has processed a record
@@ -189,6 +189,7 @@ func (m *Model) groupChanged(e event.GroupChanged) {
 		g.forget()
 		return
 	}
+	g.Assignor = cmp.Or(e.Group.Protocol, g.Assignor)
 	g.State, g.Generation, g.Leader = e.Group.State, e.Group.Generation, m.Run(e.Group.Leader)
 }
 
@@ -217,6 +218,7 @@ func (m *Model) loadGroups(all []event.Group) {
 			l.Member.waits = false
 		}
 		g.State, g.Generation, g.Leader = loaded.State, loaded.Generation, m.Run(loaded.Leader)
+		g.Assignor = cmp.Or(loaded.Protocol, g.Assignor)
 		g.Listed = nil
 		for _, share := range loaded.Members {
 			g.Listed = append(g.Listed, Listing{ID: share.ID, Member: m.Run(share.Member)})

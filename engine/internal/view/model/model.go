@@ -84,13 +84,16 @@ func (m *Model) applyWhat(e event.Event) {
 	case event.Message:
 		m.message(what)
 	case event.ClusterCreated, event.TopicCreated, event.PartitionCreated, event.Elected,
-		event.ISRChanged, event.PartitionChanged, event.Learned, event.ControllerPower:
+		event.ISRChanged, event.PartitionChanged, event.Learned, event.ControllerPower,
+		event.TopicAltered:
 		m.applyMetadata(e)
 	case event.Starting, event.Started, event.Stopped, event.PowerCut, event.Isolation,
-		event.Stopping, event.Killed, event.Wiped, event.BrokerChanged:
+		event.Stopping, event.Killed, event.Wiped, event.BrokerChanged, event.Slowed:
 		m.Broker(e.Broker).apply(what)
 	case event.ProducerStarted:
 		m.startProducer(what)
+	case event.ProducerKilled:
+		m.producerKilled(what)
 	case event.ProducerState:
 		m.producers[what.Name].ProducerState = what
 	case event.RecordsQueued:

@@ -15,7 +15,7 @@ const (
 	Filled   BatchState = "waiting"
 	InFlight BatchState = "in-flight"
 	Retrying BatchState = "retrying"
-	Finished BatchState = "" // its callbacks have run
+	Finished BatchState = "" // its callbacks have run, or its producer was killed
 )
 
 // Outgoing is a batch as its producer sees it, from its first record on.

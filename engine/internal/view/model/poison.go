@@ -7,31 +7,30 @@ import (
 // The records whose processing throws. None of them counts as processed. One that is sent to a
 // dead-letter topic does not count as skipped either, because the application has kept it.
 
-// Stuck is a record that a consumer keeps retrying.
-type Stuck struct {
-	Read
-	Attempts int
-}
-
-// Stuck returns the record that holds up the first of a running consumer's partitions, if any.
-func (r *Run) Stuck() (_ Stuck, isStuck bool) {
+// Stuck returns the record that a running consumer keeps retrying, or the first of several.
+func (r *Run) Stuck() (_ Read, isStuck bool) {
 	if len(r.stuck) == 0 || r.Ended() {
-		return Stuck{}, false
+		return Read{}, false
 	}
 	for _, p := range r.Placed() {
 		if stuck, ok := r.stuck[p]; ok {
 			return stuck, true
 		}
 	}
-	return Stuck{}, false
+	return Read{}, false
 }
+
+// IsStuckIn reports whether the consumer has gone back in a partition to retry a record.
+func (r *Run) IsStuckIn(p *Partition) bool { return r.stuck[p].Record != nil }
 
 func (m *Model) processingFailed(p *Partition, e event.ProcessingFailed) {
 	c := m.Consumer(e.Consumer.Name)
 	failed := c.Polled[0]
 	if e.Policy == event.RetryOnError {
-		c.stuck[p] = Stuck{failed, e.Attempt}
 		c.Positions[p] = e.Position
+		if e.Position == e.Offset { // or else a seek has moved it away from the record
+			c.stuck[p] = failed
+		}
 		c.releasePolled(p)
 		return
 	}

@@ -19,7 +19,10 @@ type Producer struct {
 	Settings meta.ProducerSettings
 	Before   meta.ProducerSettings // of the run before, or zero
 	Buffer   Buffer
+	Killed   bool
 	Loads    map[*Topic]int64
+
+	SendsDeadLetters bool // it belongs to a consumer, and is never the script's current producer
 }
 
 // Idempotent reports whether the producer has an id.
@@ -48,12 +51,13 @@ func (m *Model) startProducer(e event.ProducerStarted) {
 		m.Producers = append(m.Producers, p)
 	}
 	m.producers[e.Name] = p
-	if e.Owner == (event.Consumer{}) { // a consumer's own producer is never the script's current one
-		m.producers[""] = p
-	}
 	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID, ProducerState: event.ProducerState{
 		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch},
 		Settings: e.Settings, Before: p.Settings, Buffer: p.Buffer, Loads: p.Loads}
+	p.SendsDeadLetters = e.Owner != event.Consumer{}
+	if !p.SendsDeadLetters {
+		m.producers[""] = p
+	}
 	if e.TransactionalID != "" {
 		p.Phase, m.HasTransactions = event.Initializing, true
 	}
@@ -74,6 +78,7 @@ type Record struct {
 	SentMs      int64
 	CompletedMs int64
 	Callback    *event.Completed // nil while it waits
+	Abandoned   bool             // its producer was killed, so it never gets a callback
 
 	hasSMS  bool
 	cleaned Standing // Compacted or Deleted, once a broker has done that to a copy

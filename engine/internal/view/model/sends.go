@@ -9,13 +9,18 @@ import (
 // Sends counts records.
 type Sends struct {
 	Sent, Acknowledged, Failed int
+	Abandoned                  int   // by a killed producer
 	SlowestAckMs               int64 // from the send to a successful callback
 }
 
-// Waiting returns how many have had no callback.
-func (s Sends) Waiting() int { return s.Sent - s.Acknowledged - s.Failed }
+// Waiting returns how many have yet to get their callback.
+func (s Sends) Waiting() int { return s.Sent - s.Acknowledged - s.Failed - s.Abandoned }
 
 func (s *Sends) complete(r *Record, nowMs int64) {
+	if r.Abandoned {
+		s.Abandoned++
+		return
+	}
 	if r.Failed() {
 		s.Failed++
 		return
@@ -57,15 +62,37 @@ func (m *Model) completed(e event.Completed) {
 			r.Batch.Acknowledged = true
 			r.Batch.recount()
 		}
-		m.Sends.complete(r, m.NowMs)
-		if p := r.Partition; p != nil {
-			p.Sends.complete(r, m.NowMs)
-			for len(p.waiting) > 0 && p.waiting[0].Callback != nil {
-				p.waiting = p.waiting[1:]
-			}
+		m.endWait(r)
+	}
+}
+
+func (m *Model) producerKilled(e event.ProducerKilled) {
+	for _, id := range e.Records {
+		r := m.Record(id)
+		r.Abandoned = true
+		if r.Outgoing != nil {
+			r.Outgoing.State = Finished
+		}
+		m.endWait(r)
+	}
+	p := m.producers[e.Name]
+	p.Killed = true
+	p.Buffer = Buffer{Batched: map[BatchState]int{}}
+}
+
+// IsWaiting reports whether the record has yet to get its callback.
+func (r *Record) IsWaiting() bool { return r.Callback == nil && !r.Abandoned }
+
+// endWait counts a record that has got its callback, or has been abandoned.
+func (m *Model) endWait(r *Record) {
+	m.Sends.complete(r, m.NowMs)
+	if p := r.Partition; p != nil {
+		p.Sends.complete(r, m.NowMs)
+		for len(p.waiting) > 0 && !p.waiting[0].IsWaiting() {
+			p.waiting = p.waiting[1:]
 		}
 	}
-	for m.answered < len(m.records) && m.records[m.answered].Callback != nil {
+	for m.answered < len(m.records) && !m.records[m.answered].IsWaiting() {
 		m.answered++
 	}
 }

@@ -54,14 +54,26 @@ func (g *Group) passed(p *Partition) int64 {
 // Skipped returns the stored records that the group has passed since it began, and that
 // none of its consumers has handled or still holds. Those that retention deleted before the group
 // came to them count, but not those that compaction removed.
-func (g *Group) Skipped(p *Partition) (skipped []*Record) {
+func (g *Group) Skipped(p *Partition) []*Record {
 	start, hasStarted := g.progress[p]
 	if !hasStarted {
 		return nil
 	}
+	return g.skippedFrom(p, g.dueFrom(p, start.first))
+}
+
+// SkippedByLeap returns those of the skipped records that the last Leap has passed.
+func (g *Group) SkippedByLeap(p *Partition) []*Record {
+	if g.Leap(p) <= 0 {
+		return nil
+	}
+	return g.skippedFrom(p, g.progress[p].before)
+}
+
+func (g *Group) skippedFrom(p *Partition, first int64) (skipped []*Record) {
 	end, settled := g.passed(p), g.held()
 	for _, l := range p.Candidates() {
-		for c := range copiesOf(l.history(), g.dueFrom(p, start.first), end) {
+		for c := range copiesOf(l.history(), first, end) {
 			if r := c.Record; !settled[r] && !g.hasHandled(r) && r.cleaned != Compacted {
 				settled[r], skipped = true, append(skipped, r)
 			}

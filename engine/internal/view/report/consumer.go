@@ -52,6 +52,8 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 		}
 	case event.Processed:
 		r.processed(r.consumer(what.Consumer))
+	case event.ProcessingFailed:
+		r.processingFailed(r.consumer(what.Consumer), what)
 	case event.Committed:
 		if r.consumer(what.Consumer); what.Auto && what.Err != kerr.None { // or else it throws
 			name := fault.CodeName(what.Err)
@@ -152,6 +154,34 @@ func (r *Reporter) processed(c *model.Consumer) {
 	}
 }
 
+func (r *Reporter) processingFailed(c *model.Consumer, e event.ProcessingFailed) {
+	failed := c.Released[0].Record
+	records := []*model.Record{failed}
+	var it *Item
+	switch e.Policy {
+	case event.RetryOnError:
+		if e.Position != e.Offset {
+			r.tellOf(records, "fail", "{0} fails to process {2}, and goes on from where its seek has led.",
+				"{0} ประมวลผล {2} ไม่สำเร็จ แล้วอ่านต่อจากตำแหน่งที่ seek ไว้")
+			return
+		}
+		// The offset is a string, so that the retries of different records stay apart: see Item.Key.
+		it = r.tellOf(records, "poison",
+			"{0} fails to process {2}, and goes back to offset {3} to try again. The rest of {4} waits.",
+			"{0} ประมวลผล {2} ไม่สำเร็จ จึงถอยไปที่ offset {3} เพื่อลองใหม่ record ถัดไปใน {4} ต้องรอ",
+			itoa(e.Offset), failed.Partition.Name)
+	case event.SkipOnError:
+		it = r.tellOf(records, "skip", "SKIPPED: {0} fails to process {2}, and goes on.",
+			"SKIPPED: {0} ประมวลผล {2} ไม่สำเร็จ จึงข้ามไป")
+	default:
+		it = r.tellOf(records, "dead-letter",
+			"{0} fails to process {2}, sends a copy to the dead-letter topic {3}, and goes on.",
+			"{0} ประมวลผล {2} ไม่สำเร็จ จึงส่งสำเนาเข้า dead-letter topic {3} แล้วทำตัวถัดไป",
+			failed.Topic.Name+event.DeadLetterSuffix)
+	}
+	it.Recurs = true
+}
+
 func (r *Reporter) memberEvent(m *model.Run, e event.MemberEvent) {
 	for _, name := range e.Partitions {
 		r.partitions = append(r.partitions, r.model.Partition(name))
@@ -177,6 +207,9 @@ func (r *Reporter) memberEvent(m *model.Run, e event.MemberEvent) {
 }
 
 func (r *Reporter) groupChanged(m *model.Run, e event.GroupChanged) {
+	if e.Kind == group.GroupDeleted {
+		r.offsetsExpired(r.model.Group(e.Group.Name))
+	}
 	if m == nil {
 		return
 	}

@@ -83,13 +83,9 @@ func (r *Reporter) partitionChanged(p *model.Partition, c event.PartitionChanged
 			"เมื่อไม่มี {3} แล้ว ISR ของ {1} จึงเหลือ {4}",
 			names, p.ISR.String())
 	}
-	switch was, now := c.From.ISR.Len(), p.ISR.Len(); {
-	case p.Leaderless:
-	case now < p.MinISR() && was >= p.MinISR():
-		r.underMinISR(p)
-	case now >= p.MinISR() && was < p.MinISR() && !isNew:
-		r.tell("min-isr", "The ISR of {1} meets min.insync.replicas again, so acks=all works.",
-			"ISR ของ {1} กลับมาครบ min.insync.replicas จึงเขียนด้วย acks=all ได้แล้ว")
+	wasEnough := c.From.ISR.Len() >= p.MinISR()
+	if wasEnough || !isNew {
+		r.checkMinISR(p, wasEnough)
 	}
 	if added := p.ELR &^ c.From.ELR; added != 0 {
 		r.tell("elr", "The ELR of {1}, those outside the ISR but still eligible to lead, is now {3}.",
@@ -97,12 +93,24 @@ func (r *Reporter) partitionChanged(p *model.Partition, c event.PartitionChanged
 	} else if p.ELR != c.From.ELR && c.Cause == controller.UncleanRegistration {
 		r.tell("elr", "{3} leaves the ELR of {1}, since its log can no longer be trusted.",
 			"{3} หลุดจาก ELR ของ {1} เพราะเชื่อไม่ได้แล้วว่า log ครบ", c.Subject.String())
+	} else if p.ELR != c.From.ELR && c.Cause == controller.MinISRChanged {
+		r.elrCleared(p)
 	}
 	for _, l := range p.Replicas {
 		if isNew && l.ID == c.From.Leader {
 			r.zombie(l)
 		}
 	}
+}
+
+func (r *Reporter) elrCleared(p *model.Partition) {
+	remark := ""
+	if p.Leaderless {
+		remark = r.say(" Only an unclean election can give it a leader now.",
+			" จากนี้จะมี leader ได้ด้วย unclean election เท่านั้น")
+	}
+	r.tell("elr", "Changing min.insync.replicas empties the ELR of {1}.{3}",
+		"การเปลี่ยน min.insync.replicas ล้าง ELR ของ {1} ทิ้ง{3}", remark)
 }
 
 func (r *Reporter) whyElected(c event.PartitionChanged) string {
@@ -119,6 +127,19 @@ func (r *Reporter) whyElected(c event.PartitionChanged) string {
 			" unclean election เลือก replica ตัวไหนก็ได้ที่ยังทำงานอยู่")
 	}
 	return r.say("it is the first in-sync replica in line", "อยู่ลำดับแรกของ replica ใน ISR")
+}
+
+// checkMinISR reports a partition whose ISR has fallen below its minimum, or has regained it.
+func (r *Reporter) checkMinISR(p *model.Partition, wasEnough bool) {
+	isEnough := p.ISR.Len() >= p.MinISR()
+	switch {
+	case p.Leaderless || isEnough == wasEnough:
+	case isEnough:
+		r.tell("min-isr", "The ISR of {1} meets min.insync.replicas again, so acks=all works.",
+			"ISR ของ {1} กลับมาครบ min.insync.replicas จึงเขียนด้วย acks=all ได้แล้ว")
+	default:
+		r.underMinISR(p)
+	}
 }
 
 func (r *Reporter) underMinISR(p *model.Partition) {

@@ -82,7 +82,7 @@ func (r *Reporter) Repeats(l *Line) string {
 		return ""
 	case l.total > len(l.Records) && (l.Kind == "repeat" || l.Kind == "written-twice"):
 		return r.say(" [{0} in all, until {1}]", " [รวม {0} ครั้ง จนถึง {1}]", l.total, r.Clock(l.LastMs))
-	case l.Recurs && l.Records != nil && l.Kind != "retry" && l.followed == 0:
+	case l.Recurs && l.Records != nil && l.Kind != "retry" && l.Kind != "poison" && l.followed == 0:
 		// The sentence counts the records.
 		return r.say(" [until {0}]", " [จนถึง {0}]", r.Clock(l.LastMs))
 	case l.Recurs:

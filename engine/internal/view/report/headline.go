@@ -24,16 +24,22 @@ type Headlines struct {
 	groupWatch
 	lost, duplicated model.Harm // after the last event
 	lastAckMs        int64
-	lastHarmMs       int64 // when a record was last lost, duplicated or skipped
+	lastHarmMs       int64 // when a record was last lost, duplicated or skipped, or an incident came
 
 	// riskyProducers has the last producer whose record a partition has acknowledged without
 	// waiting for its followers.
 	riskyProducers map[*model.Partition]*model.Producer
+
+	whyNoCommit map[commitOf]string // what has last removed a commit
 }
 
 // NewHeadlines returns the headlines of a reporter's run.
 func NewHeadlines(r *Reporter) *Headlines {
-	return &Headlines{Reporter: r, riskyProducers: map[*model.Partition]*model.Producer{}}
+	return &Headlines{
+		Reporter:       r,
+		riskyProducers: map[*model.Partition]*model.Producer{},
+		whyNoCommit:    map[commitOf]string{},
+	}
 }
 
 // episode is what has happened since the last fault or change of pace. Its outcome stays the
@@ -50,6 +56,9 @@ type episode struct {
 
 	whySkipped string // what has last made a group skip records; or ""
 
+	incident  Headline        // the last dead letter, or what has last happened to a group's offsets
+	abandoned []*model.Record // the buffer of the last producer that was killed
+
 	slowestAckMs int64
 	stalled      []*model.Partition // those with a record that has waited long for its ack
 	hasRetried   bool
@@ -60,6 +69,7 @@ func (h *Headlines) Follow(e event.Event) {
 	h.followFaults(e)
 	h.followClients(e)
 	h.followGroups(e)
+	h.followIncidents(e)
 	lost, duplicated := h.model.Harm()
 	if lost.Count > h.lost.Count || duplicated.Count > h.duplicated.Count {
 		h.lastHarmMs = e.TimeMs
@@ -79,6 +89,10 @@ func (h *Headlines) followFaults(e event.Event) {
 		if what.Isolated {
 			h.begin(h.say(" after broker {0} was cut off", " หลัง broker {0} ขาดการติดต่อ", e.Broker))
 			h.noteRisk(e.Broker)
+		}
+	case event.Slowed:
+		if what.DelayMs > 0 {
+			h.begin(h.say(" after broker {0} became slow", " หลัง broker {0} เริ่มช้า", e.Broker))
 		}
 	case event.Stopping:
 		if h.stopped == nil || h.stalled != nil {
@@ -106,7 +120,11 @@ func (h *Headlines) followClients(e event.Event) {
 		if what.Rate > 0 {
 			h.begin("")
 		}
-	case event.ProducerStarted, event.RateChanged:
+	case event.ProducerStarted:
+		if !h.model.Producer(what.Name).SendsDeadLetters {
+			h.begin("")
+		}
+	case event.RateChanged:
 		h.begin("")
 	case event.ConsumerStarted:
 		h.begin("")
@@ -115,6 +133,10 @@ func (h *Headlines) followClients(e event.Event) {
 		h.consumerEnded(what.Consumer)
 	case event.ConsumerExited:
 		h.consumerEnded(what.Consumer)
+	case event.OffsetsStored:
+		if what.Consumer.Run != 0 {
+			h.noteDropped(h.model.Consumer(what.Consumer.Name))
+		}
 	case event.Positioned:
 		h.noteLeap(h.model.Partition(e.Partition), what)
 	case event.Completed:
@@ -155,15 +177,16 @@ const newHarmMs = model.PaceSeconds * 1000
 func (h *Headlines) At(nowMs int64, backlogs model.Backlogs) Headline {
 	now := moment{backlogs, nowMs, h.model.Lost(nowMs), h.model.Skipped()}
 	loss, skip := h.loss(now), h.skip(now)
-	harm := cmp.Or(loss, h.duplicates(), skip)
+	harm := cmp.Or(loss, h.duplicates(), skip, h.killedProducer(), h.incident)
 	var newHarm Headline
 	if nowMs-h.lastHarmMs < newHarmMs {
 		newHarm = harm
 	}
-	writeProblem := cmp.Or(h.failure(nowMs), h.stall(nowMs), h.outage())
-	readProblem := cmp.Or(h.pollOverrun(), h.zombieReader(), h.risingLag(now), h.rebalance(),
-		h.undiscoveredPartition())
-	aftermath := cmp.Or(harm, h.rejoining(), h.outcome(now), h.absence())
+	writeProblem := cmp.Or(h.withCommits(cmp.Or(h.failure(nowMs), h.stall(nowMs))),
+		h.coordinatorDown(), h.withCommits(h.outage()))
+	readProblem := cmp.Or(h.heldUpCommits(), h.stuckConsumer(), h.pollOverrun(), h.zombieReader(),
+		h.risingLag(now), h.rebalance(), h.undiscoveredPartition())
+	aftermath := cmp.Or(harm, h.slowBroker(), h.rejoining(), h.outcome(now), h.absence())
 	routine := cmp.Or(h.formingGroup(), h.backlog(now), h.idleRetention(nowMs), h.keepingUp(now),
 		h.calm(nowMs))
 	chosen := cmp.Or(newHarm, writeProblem, readProblem, aftermath, routine)

@@ -41,7 +41,7 @@ func (o *overrun) isOver() bool {
 func (h *Headlines) followGroups(e event.Event) {
 	switch what := e.What.(type) {
 	case event.LoadChanged, event.RateChanged, event.GroupChanged, event.Positioned,
-		event.ConsumerKilled, event.ConsumerExited:
+		event.ConsumerKilled, event.ConsumerExited, event.OffsetsReset, event.CoordinatorLoaded:
 		h.paceChangedMs = e.TimeMs
 	case event.MemberEvent:
 		if what.Kind == event.PollTimedOut {

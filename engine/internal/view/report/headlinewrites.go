@@ -132,7 +132,20 @@ func (h *Headlines) outage() (none Headline) {
 	return none
 }
 
+// awaitsUncleanElection reports whether a partition has no leader although any active broker would
+// do. That happens if its topic has enabled unclean elections after it lost its leader.
+func awaitsUncleanElection(p *model.Partition) bool {
+	isActive := func(l *model.Log) bool { return l.Up && !l.Fenced && !l.Stopping }
+	return p.Leaderless && p.Topic.Settings.UncleanElection &&
+		slices.ContainsFunc(p.Replicas, isActive)
+}
+
 func (r *Reporter) whyLeaderless(p *model.Partition) string {
+	if awaitsUncleanElection(p) {
+		return r.say("the controller tries an unclean election only every 5 minutes, unless you ask "+
+			"for one",
+			"controller จะลอง unclean election ทุก 5 นาที เว้นแต่จะสั่งเลือกเอง")
+	}
 	for _, l := range p.Replicas {
 		if l.Up && l.Fenced && (p.ISR.Has(l.ID) || p.ELR.Has(l.ID)) {
 			return r.say("broker {0} is running, but the controller does not count it as alive",
@@ -161,6 +174,27 @@ func catchingUp(logs []*model.Log) *model.Log {
 		}
 	}
 	return nil
+}
+
+// slowBroker reports a follower whose fetches are delayed.
+func (h *Headlines) slowBroker() (headline Headline) {
+	for _, p := range h.model.Partitions {
+		for _, l := range p.Replicas {
+			if !l.IsSlow() || !l.Reachable() || l.Leads() {
+				continue
+			}
+			headline.Lead = h.say("Broker {0} takes {1} longer for each fetch:",
+				"broker {0} fetch ช้าลงครั้งละ {1}:", l.Name, h.roughly(l.Slow.DelayMs))
+			if p.ISR.Has(l.ID) {
+				headline.Rest = h.say("it is still in the ISR, so acks=all and consumers wait for it.",
+					"แต่ยังอยู่ใน ISR ทั้ง acks=all และ consumer จึงต้องรอ")
+				return headline
+			}
+			headline.Rest = h.say("it is out of the ISR, so writes do not wait for it.",
+				"หลุดจาก ISR แล้ว การเขียนจึงไม่ต้องรอ")
+		}
+	}
+	return headline
 }
 
 func (h *Headlines) rejoining() (none Headline) {
@@ -214,7 +248,7 @@ func (h *Headlines) outcome(now moment) (none Headline) {
 // noLoss returns the sentence that ends an outcome if the run has lost nothing, or else "".
 func (h *Headlines) noLoss(now moment) string {
 	switch {
-	case now.lost.Count > 0 || now.skipped.Count > 0:
+	case now.lost.Count > 0 || now.skipped.Count > 0 || h.model.Sends.Abandoned > 0:
 		return ""
 	case h.riskyAcks != "":
 		return h.say(" Nothing is lost, but that was luck: acks={0} waits for no copy.",

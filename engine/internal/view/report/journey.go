@@ -23,6 +23,9 @@ func (r *Reporter) Journey(of *model.Record, name string) string {
 	text := r.say("{0} was sent at {1}{2}.", "{0} ถูกส่งตอน {1}{2}",
 		name, r.roughly(of.SentMs-r.startMs), retried)
 	switch waited := r.roughly(of.CompletedMs - of.SentMs); {
+	case of.Abandoned:
+		text += r.say(" Its producer was killed before any callback came.",
+			" แต่ producer ถูก kill ก่อนจะได้ callback")
 	case of.Callback == nil:
 	case of.Failed():
 		x := of.Callback.Exception
@@ -100,6 +103,10 @@ func (r *Reporter) whyWaiting(record *model.Record) string {
 		other = absentFollower(p)
 		return say("acks=all needs every in-sync replica, and the silent {3} still counts as one",
 			"acks=all ต้องรอทุกตัวใน ISR และ {3} ที่เงียบไปยังอยู่ใน ISR")
+	case needsAll && slowFollower(p) != nil:
+		other = slowFollower(p)
+		return say("acks=all needs every in-sync replica, and the slow {3} still counts as one",
+			"acks=all ต้องรอทุกตัวใน ISR และ {3} ที่ช้าก็ยังอยู่ใน ISR")
 	case o.Exception.Name != "":
 		return r.say("{0} is retrying, because {1}", "{0} กำลัง retry เพราะ{1}",
 			from, r.words.Clause(r.cause(o.Exception)))
@@ -124,6 +131,18 @@ func absentFollower(p *model.Partition) *model.Broker {
 		}
 	}
 	return nil
+}
+
+// slowFollower returns the in-sync follower whose fetches are delayed the most, or nil.
+func slowFollower(p *model.Partition) (slowest *model.Broker) {
+	var longestMs int64
+	for _, l := range p.Replicas {
+		if l.Slow.DelayMs > longestMs && l.Role() == model.InSync {
+			slowest = l.Broker
+			longestMs = l.Slow.DelayMs
+		}
+	}
+	return slowest
 }
 
 func (r *Reporter) knowsLeader(role event.Role, client string, p *model.Partition) bool {

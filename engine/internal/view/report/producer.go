@@ -26,6 +26,9 @@ func (r *Reporter) observeProducer(what any) {
 	case event.ProducerStarted:
 		r.about(event.ProducerRole, what.Name)
 		r.producerStarted(what)
+	case event.ProducerKilled:
+		r.about(event.ProducerRole, what.Name)
+		r.producerKilled(r.recordsOf(what.Records))
 	case event.LoadChanged:
 		if r.about(event.ProducerRole, what.From); what.Rate == 0 {
 			r.tell("load", "{0} stops its load on {3}.", "{0} หยุดส่ง load เข้า {3}", what.Topic)
@@ -125,17 +128,50 @@ func (r *Reporter) handedOver(records []*model.Record) {
 			r.followed[each] = true
 		}
 	}
+	if r.model.Producer(r.actor.Name).SendsDeadLetters {
+		return // its consumer has reported them
+	}
 	it := r.tellOf(records, "send", "{0} queues {2}; sending happens during a wait.",
 		"{0} รับ {2} เข้าคิว และจะส่งจริงระหว่าง wait")
 	it.Caption = r.say("The application hands {1} to {0}.", "แอปเรียก send() ของ {0} เพื่อส่ง {1}",
 		r.actor.Name, recordNames(r.words, records))
 }
 
-func (r *Reporter) completed(c event.Completed) {
-	records := make([]*model.Record, len(c.Records))
-	for i, id := range c.Records {
+func (r *Reporter) recordsOf(ids []int) []*model.Record {
+	records := make([]*model.Record, len(ids))
+	for i, id := range ids {
 		records[i] = r.model.Record(id)
 	}
+	return records
+}
+
+func (r *Reporter) producerKilled(abandoned []*model.Record) {
+	r.awaited -= len(r.followedOf(abandoned))
+	if len(abandoned) == 0 {
+		r.tell("kill", "{0} dies, with nothing in its buffer.",
+			"{0} ตายกะทันหัน โดยไม่มี record ค้างใน buffer")
+		return
+	}
+	r.tellOf(abandoned, "kill", "{0} dies, and its buffer is gone: no callback will come for {2}.",
+		"{0} ตายกะทันหันและ buffer หายไปด้วย จึงจะไม่มี callback ของ {2}")
+	stored := storedOf(abandoned)
+	if stored != nil {
+		r.tellOf(stored, "stored-anyway", "The log has {2}, but the application will never know.",
+			"{2} อยู่ใน log แล้ว แต่แอปไม่มีทางรู้")
+	}
+}
+
+func storedOf(records []*model.Record) (stored []*model.Record) {
+	for _, each := range records {
+		if isStored(each) {
+			stored = append(stored, each)
+		}
+	}
+	return stored
+}
+
+func (r *Reporter) completed(c event.Completed) {
+	records := r.recordsOf(c.Records)
 	first, followed := records[0], len(r.followedOf(records))
 	switch r.awaited -= followed; {
 	case c.Exception.Name != "":
@@ -171,7 +207,15 @@ func (r *Reporter) failed(records []*model.Record, x event.Exception) {
 
 // cause ends a sentence about an exception.
 func (r *Reporter) cause(x event.Exception) string {
+	if isInnocent(x) {
+		return r.say("another record in the same batch is invalid", "มี record อื่นใน batch เดียวกันที่ไม่ถูกต้อง")
+	}
 	return r.words.Format(causes[x.Origin], x.Broker, fault.CodeName(x.Err))
+}
+
+// isInnocent reports whether an exception is that of a valid record in a refused batch.
+func isInnocent(x event.Exception) bool {
+	return x.Name == event.KafkaException && x.Err == kerr.InvalidRecord
 }
 
 var causes = [...]narration.Message{
@@ -191,6 +235,8 @@ var causes = [...]narration.Message{
 // javaMessage returns the part of an exception's message that people search for, or "".
 func javaMessage(x event.Exception, records []*model.Record) string {
 	switch first := records[0]; {
+	case isInnocent(x):
+		return "part of a batch"
 	case x.Origin == event.ConnectionLost:
 		return "Disconnected from node"
 	case x.Origin == event.NoResponse:

@@ -104,6 +104,8 @@ func (r *Reporter) Observe(e event.Event) []*Item {
 	r.observeNetwork(p, e.What)
 	r.observeProducer(e.What)
 	r.observeConsumer(p, e.What)
+	r.observeCoordinator(e.What)
+	r.observeOperator(b, e.What)
 	return r.items
 }
 

@@ -79,6 +79,14 @@ func (r *Reporter) Pending() []*Line {
 		}
 	}
 	r.actor, r.partitions = event.Actor{}, nil
+	r.pendingCoordinator()
+	for _, c := range r.model.Consumers {
+		if stuck, ok := c.Stuck(); ok {
+			r.tell("consumer", "{3} is still stuck on {4}, at offset {5} of {6}.",
+				"{3} ยังติดอยู่ที่ {4} ตรง offset {5} ของ {6}",
+				c.Name, recordName(stuck.Record), stuck.Offset, stuck.Record.Partition.Name)
+		}
+	}
 	for _, c := range r.model.Consumers {
 		if c.Group.Consumers[0] == c {
 			r.pendingGroup(c.Group)
@@ -100,6 +108,9 @@ func (r *Reporter) pendingReplica(l *model.Log) {
 		(!l.Reachable() || p.Leader.Isolated):
 		r.tell("cluster", "{0} cannot fetch {1} but is still in the ISR, so acks=all and readers wait "+
 			"for it.", "{0} fetch {1} ไม่ได้แต่ยังอยู่ใน ISR ทั้ง acks=all และ consumer จึงต้องรอ")
+	case l.Broker == slowFollower(p) && p.Leader.HighWatermark < p.Leader.End:
+		r.tell("cluster", "{0} is slow but still in the ISR of {1}, so acks=all and readers wait for it.",
+			"{0} ช้าแต่ยังอยู่ใน ISR ของ {1} ทั้ง acks=all และ consumer จึงต้องรอ")
 	}
 }
 
@@ -117,7 +128,10 @@ func (r *Reporter) pendingGroup(g *model.Group) {
 	for _, p := range model.PartitionsOf(g.Topics) {
 		lag, hasCommit = lag+g.Lag(p), hasCommit || g.Committed(p) >= 0
 	}
-	if lag > 0 && !hasCommit {
+	if lag > 0 && !hasCommit && g.LostCommits() != nil {
+		r.tell("lag", "{3} has no commit left, so the whole log counts as lag: {4:record}.",
+			"{3} ไม่เหลือ commit จึงนับทั้ง log เป็น lag คือ {4} record", g.Name, lag)
+	} else if lag > 0 && !hasCommit {
 		r.tell("lag", "{3} has no commit yet, so the whole log counts as lag: {4:record}.",
 			"{3} ยังไม่เคย commit จึงนับทั้ง log เป็น lag คือ {4} record", g.Name, lag)
 	} else if lag > 0 {

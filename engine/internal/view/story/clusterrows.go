@@ -59,6 +59,15 @@ func (cr *clusterRows) update(e *entry, ev event.Event) {
 		event.ControllerPower:
 		cr.show(e)
 		cr.groups.show(e)
+	case event.Slowed:
+		cr.tables.set(e, cr.actors.broker(b.ID).row(), "slowMs", what.DelayMs)
+	case event.TopicAltered:
+		t := cr.model.Topic(what.Topic)
+		if t != nil { // __consumer_offsets has no row
+			cr.tables.set(e, row{"topics", t.Name}, "settings", cr.partitions.settingsOf(t))
+		}
+	case event.OffsetsLogChanged:
+		cr.showCoordinator(e)
 	case event.LeaderLearned:
 		a := cr.actors.ensure(e, what.Client)
 		leader := cr.actors.find(event.Actor{Role: event.BrokerRole, Name: what.Leader})
@@ -120,6 +129,7 @@ func (cr *clusterRows) powerChanged(e *entry, b *model.Broker, what any) {
 // show updates what the controller has decided, and what the brokers believe.
 func (cr *clusterRows) show(e *entry) {
 	cr.tables.show(e, row{"controllers", "controller"}, "up", !cr.model.ControllerDown)
+	cr.showCoordinator(e)
 	for _, b := range cr.model.Brokers {
 		cr.tables.show(e, cr.actors.broker(b.ID).row(),
 			"isolated", b.Isolated,
@@ -139,4 +149,20 @@ func (cr *clusterRows) show(e *entry) {
 			"elr", brokerIDs(p.ELR))
 		cr.partitions.showRoles(e, p)
 	}
+}
+
+// showCoordinator updates the row of the groups' log, if that is meant to be on the brokers.
+func (cr *clusterRows) showCoordinator(e *entry) {
+	if !cr.model.HostsGroups() {
+		return
+	}
+	log := cr.model.OffsetsLog
+	var broker any
+	if log.Leader != nil {
+		broker = cr.actors.broker(log.Leader.ID).id
+	}
+	cr.tables.show(e, row{"coordinators", "groups"},
+		"broker", broker,
+		"replicas", brokerIDs(log.Replicas),
+		"isr", brokerIDs(log.ISR))
 }

@@ -144,6 +144,7 @@ func (gr *gaugeRows) showTotals(e *entry) {
 		"acknowledged", sends.Acknowledged,
 		"waiting", sends.Waiting(),
 		"failed", sends.Failed,
+		"abandoned", sends.Abandoned,
 		"lost", lost.Count,
 		"duplicated", duplicated.Count,
 		"lostRecord", id(lost.Example),
@@ -151,6 +152,7 @@ func (gr *gaugeRows) showTotals(e *entry) {
 		"failedRecord", id(gr.model.LastFailed),
 		"processedTwice", ofConsumers(twice),
 		"processedTwiceRecord", id(twice.Example),
+		"deadLettered", ofConsumers(gr.model.DeadLettered),
 		"skipped", ofConsumers(skipped),
 		"skippedRecord", id(skipped.Example))
 	for _, p := range gr.model.Producers {

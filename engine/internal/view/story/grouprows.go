@@ -1,7 +1,9 @@
 package story
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/group"
@@ -41,6 +43,8 @@ type position struct {
 	group     string
 	partition *partition
 }
+
+func (at position) commitRow() row { return row{"commits", at.group + "/" + at.partition.id} }
 
 func (m *member) isListed() bool { return m.group.Lists(m.Run) }
 
@@ -175,6 +179,10 @@ func (gr *groupRows) showGroup(e *entry, g *consumerGroup) {
 		leader = gr.actors.consumer(g.Leader.Name).id
 		assignor = g.Leader.Settings.Assignor
 	}
+	preferred, _, isList := strings.Cut(assignor, ",")
+	if isList {
+		assignor = cmp.Or(g.Assignor, preferred)
+	}
 	var listed []string
 	for _, l := range g.Listed {
 		listed = append(listed, gr.actors.consumer(l.Member.Name).id)
@@ -233,7 +241,7 @@ func (gr *groupRows) showMember(e *entry, a *actor) {
 }
 
 func (gr *groupRows) showCommit(e *entry, at position, offset int64) {
-	gr.tables.show(e, row{"commits", at.group + "/" + at.partition.id},
+	gr.tables.show(e, at.commitRow(),
 		"group", at.group,
 		"partition", at.partition.id,
 		"offset", offset)

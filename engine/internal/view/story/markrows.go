@@ -14,8 +14,8 @@ import (
 	"kaenlog/engine/internal/view/report"
 )
 
-// marks lists the news that gets a flag on the time axis. {0} is its actor, and {1} its partitions
-// or its rate. The short label leaves out what is in brackets.
+// marks lists the news that gets a flag on the time axis. {0} is its actor, and {1} its partitions,
+// rate or setting. The short label leaves out what is in brackets.
 var marks = []look{
 	{"crash", fault, "{0} unplugged", "{0} ไฟดับ"},
 	{"kill", fault, "{0} killed", "{0} ถูก kill"},
@@ -24,6 +24,11 @@ var marks = []look{
 	{"controller-down", fault, "[controller ]down", "[controller ]ดับ"},
 	{"fault-rule", fault, "fault[ rule]", "[กฎ ]fault"},
 	{"freeze", fault, "[{0} ]frozen", "[{0} ]ค้าง"},
+	{"slow", fault, "{0} slow", "{0} ช้า"},
+	{"expire-offsets", outcome, "[offsets ]expired", "[offset ]หมดอายุ"},
+	{"coordinator", outcome, "{0} coordinates", "{0} เป็น coordinator"},
+	{"topic-setting", action, "{1}", "{1}"},
+	{"reset-offsets", action, "[offsets ]reset", "reset[ offset]"},
 	{"elect", outcome, "{0} leads[ {1}]", "{0} เป็น leader[ {1}]"},
 	{"offline", outcome, "no leader[ for {1}]", "[{1} ]ไม่มี leader"},
 	{"start", action, "{0} starts", "เปิด {0}"},
@@ -78,6 +83,22 @@ func (mr *markRows) showNews(e *entry, it *report.Item, what any) {
 		}
 	case event.Stopped: // its shutdown has the flag
 		return
+	case event.TopicAltered:
+		if len(what.Changed) == 0 {
+			return
+		}
+		at.id += what.Changed[0].Name
+		object = what.Changed[0].Name + "=" + what.Changed[0].Text
+	case event.Slowed:
+		if what.DelayMs == 0 {
+			mark.en = "{0} fast[ again]"
+			mark.th = "{0} หายช้า"
+		}
+	case event.OffsetsLogChanged:
+		if what.To.Leader == meta.NoLeader {
+			mark.en = "no coordinator"
+			mark.th = "ไม่มี coordinator"
+		}
 	case event.LoadChanged:
 		object = syntax.RateText(what.Rate)
 	case event.RateChanged:

@@ -92,7 +92,10 @@ func (pr *partitionRows) add(e *entry, m *model.Partition) *partition {
 }
 
 func (pr *partitionRows) addTopic(e *entry, topic *model.Topic) {
-	var settings jsonenc.Object
+	pr.tables.add(e, row{"topics", topic.Name}, "settings", pr.settingsOf(topic))
+}
+
+func (pr *partitionRows) settingsOf(topic *model.Topic) (settings jsonenc.Object) {
 	driver := pr.model.Settings.ScenarioDriver()
 	for _, setting := range topic.Settings.InEffect(driver) {
 		key, _ := meta.Find(driver, setting.Name)
@@ -100,7 +103,7 @@ func (pr *partitionRows) addTopic(e *entry, topic *model.Topic) {
 			settings = append(settings, setting.Name, setting.Text)
 		}
 	}
-	pr.tables.add(e, row{"topics", topic.Name}, "settings", settings)
+	return settings
 }
 
 func (pr *partitionRows) showRoles(e *entry, p *partition) {

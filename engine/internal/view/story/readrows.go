@@ -15,6 +15,7 @@ type reader struct {
 type read struct {
 	id        string
 	processed int
+	wasPolled bool // it has been marked as polled since a failure last released it
 }
 
 func (r *read) row() row { return row{"reads", r.id} }
@@ -110,6 +111,7 @@ func (rr *readRows) ensure(e *entry, a *actor, c *recordCopy, isPolled bool) *re
 	} else if isPolled {
 		rr.tables.set(e, r.row(), "polled", true, "skipped", false)
 	}
+	r.wasPolled = r.wasPolled || isPolled
 	return r
 }
 

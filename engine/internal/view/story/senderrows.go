@@ -44,6 +44,12 @@ func (sr *senderRows) update(e *entry, p *partition, what any) {
 	switch what := what.(type) {
 	case event.ProducerStarted:
 		sr.producerRows.setID(e, named(what.Name), batch.NoProducerID)
+		sr.tables.set(e, named(what.Name).row(), "up", true)
+	case event.ProducerKilled:
+		sr.tables.set(e, named(what.Name).row(), "up", false)
+		for _, id := range what.Records {
+			sr.abandon(e, sr.records.of(sr.model.Record(id)))
+		}
 	case event.ProducerState:
 		sr.producerRows.setID(e, named(what.Name), what.ID)
 	case event.RecordsQueued:
@@ -70,6 +76,14 @@ func (sr *senderRows) update(e *entry, p *partition, what any) {
 			sr.showJourney(e, r)
 		}
 	}
+}
+
+func (sr *senderRows) abandon(e *entry, r *record) {
+	sr.tables.set(e, r.row(), "abandoned", true)
+	if r.Outgoing != nil {
+		sr.showOutgoing(e, r.Outgoing)
+	}
+	sr.showJourney(e, r)
 }
 
 // showOutgoing updates the row of a batch that a producer is filling or sending.
@@ -102,7 +116,8 @@ func (sr *senderRows) showOutgoing(e *entry, o *model.Outgoing) {
 // say so, because all its events may have been routine.
 func (sr *senderRows) showJourney(e *entry, r *record) {
 	isAbsent := isMissing(r.why) || r.why == model.Damaged || r.why == model.NotWritten
-	if !r.Failed() && !isAbsent && r.Outgoing.Attempts == 1 && !sr.tables.isShown(r.row()) {
+	isPlain := !r.Failed() && !r.Abandoned && !isAbsent && r.Outgoing.Attempts == 1
+	if isPlain && !sr.tables.isShown(r.row()) {
 		return
 	}
 	text := sr.reporter.Journey(r.Record, r.short)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -26,7 +27,7 @@ func (w *Writer) Acting(targets []*model.Log) {
 		if t := w.model.Topic(name); t != nil {
 			before := len(t.Partitions)
 			st.then = func() { w.printGrown(t, before) }
-		} else {
+		} else if name != meta.OffsetsTopic {
 			st.then = func() { w.printCreated(w.model.Topic(name)) }
 		}
 	case "producer":

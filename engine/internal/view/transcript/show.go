@@ -221,6 +221,9 @@ func (w *Writer) showProducers(r *model.Log) {
 	listed := map[int64]bool{}
 	for _, p := range w.model.Producers {
 		row := []string{p.Name, narration.Acks(p.Acks), "-", "-", "-"}
+		if p.Killed {
+			row[0] += ",killed"
+		}
 		if id := p.ID; p.Idempotent() {
 			row[2], row[3], listed[id] = itoa(id), itoa(int64(p.NextSequence(r.Partition))), true
 			if r.Up {
@@ -318,6 +321,9 @@ func troubles(n *model.Broker) (all []string) {
 	}
 	if n.Isolated {
 		all = append(all, "isolated")
+	}
+	if n.IsSlow() {
+		all = append(all, "slow")
 	}
 	if n.Stopping {
 		all = append(all, "stopping")

@@ -1,6 +1,7 @@
 package transcript
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -17,7 +18,30 @@ var (
 	inTransaction = message{" (in a transaction of producer {0})",
 		" (ใน transaction ของ producer {0})"}
 	noGroups = message{"no member has started yet", "ยังไม่มี member"}
+
+	coordinatedBy = message{"coordinator {0}; __consumer_offsets has replicas {1} and ISR {2}",
+		"coordinator {0} · __consumer_offsets มี replica {1} และ ISR {2}"}
+	noOffsetsLog = message{"no coordinator: offsets.topic.replication.factor={0} needs {0} brokers",
+		"ไม่มี coordinator เพราะ offsets.topic.replication.factor={0} ต้องมี broker {0} ตัว"}
 )
+
+// printCoordinator prints where the groups live, unless that is outside the brokers.
+func (w *Writer) printCoordinator() {
+	if !w.model.HostsGroups() {
+		return
+	}
+	log := w.model.OffsetsLog
+	if log.Replicas == 0 {
+		w.print("cluster", noOffsetsLog, w.model.Settings.OffsetsReplicas)
+		return
+	}
+	state := []string{w.model.CoordinatorName()}
+	if log.Leader != nil {
+		state = append(state, troubles(log.Leader)...)
+	}
+	w.print("cluster", coordinatedBy, strings.Join(state, ","), log.Replicas.String(),
+		cmp.Or(log.ISR.String(), "-"))
+}
 
 // showConsumers has a row for each consumer and partition. The totals are in a consumer's first.
 // maxShownProcessed keeps a load from making a row of thousands of values.
@@ -54,6 +78,11 @@ func (w *Writer) showConsumers() {
 }
 
 func (w *Writer) showOffsets(disk Disk) error {
+	w.printCoordinator()
+	leader := w.model.OffsetsLog.Leader
+	if w.model.HostsGroups() && (leader == nil || leader.IsDefunct()) {
+		return nil
+	}
 	all, err := disk.OffsetsLog()
 	if len(all) == 0 {
 		w.print("offsets", noCommits)
@@ -122,6 +151,7 @@ func viewMembers(g *model.Group) (all []memberView) {
 
 // showGroups has a row for each member and partition, and for each that lacks the other.
 func (w *Writer) showGroups() {
+	w.printCoordinator()
 	if w.model.Groups == nil {
 		w.print("group", noGroups)
 	}
@@ -136,12 +166,19 @@ func (w *Writer) showGroups() {
 			if v.Frozen {
 				v.state += ",frozen"
 			}
+			if v.LacksCoordinator && !v.Ended() {
+				v.state += ",no-coordinator"
+			}
 			if len(v.partitions) == 0 {
 				table.Add(v.Name, v.state, "-")
 			}
 			for _, name := range v.partitions {
 				p := w.model.Partition(name)
-				add(v.Name, v.state, p, v.Position(p))
+				state := v.state
+				if v.IsStuckIn(p) && !v.Ended() {
+					state += ",stuck"
+				}
+				add(v.Name, state, p, v.Position(p))
 				owned[p] = true
 			}
 		}

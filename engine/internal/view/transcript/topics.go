@@ -64,6 +64,12 @@ func (w *Writer) printCreated(t *model.Topic) {
 }
 
 func (w *Writer) printGrown(t *model.Topic, before int) {
+	if w.step.command.Has("min.insync.replicas") {
+		w.noteMinISR(t.Settings)
+	}
+	if len(t.Partitions) == before {
+		return // only its settings have changed, which is news of package report
+	}
 	w.printTopic(w.say(topicGrew, t.Name, before, len(t.Partitions)), w.leaders(t))
 	w.print("note", noteKeysMove)
 }
