@@ -80,6 +80,7 @@ func (s *runner) expect(c *command, rules expectRules) *Error {
 			rules:   rules,
 			model:   s.model,
 			last:    &s.last,
+			watcher: s.watcher,
 			command: c,
 			at:      s.target(),
 			want:    want,

@@ -9,6 +9,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/kafkanote"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -17,6 +18,7 @@ type query struct {
 	rules   expectRules
 	model   *model.Model
 	last    *results
+	watcher *kafkanote.Watcher // nil if nobody watches
 	command *command
 	at      *model.Log // the command's target
 	want    syntax.Value
@@ -225,6 +227,9 @@ func (q *query) skipped(g *model.Group) string {
 // ofConsumer answers for a consumer or, with --group, for a whole group.
 func (q *query) ofConsumer() (text string, why unknown) {
 	c, p := q.model.Consumer(q.command.Get("--from").Text), q.at.Partition
+	if c == nil && q.command.Has("--group") { // a reset has created it
+		c = &model.Consumer{Run: &model.Run{}}
+	}
 	if c == nil {
 		return "", unknown{needs: "consumer"}
 	}
@@ -232,6 +237,9 @@ func (q *query) ofConsumer() (text string, why unknown) {
 	if named := q.command.Get("--group"); named.Given() {
 		g = q.model.Group(named.Text)
 		totals = &g.Totals
+	}
+	if q.watcher != nil && (q.name == "committed" || q.name == "lag") {
+		q.watcher.Inspected(g)
 	}
 	switch q.name {
 	case "processed":

@@ -1,6 +1,6 @@
 // Package kafkanote says where a scenario goes another way than Kafka would, because the script
 // plays the controller. It only observes, and says nothing where Kafka's outcome depends on timing,
-// as after all brokers have lost power. It has nothing to say in Kafka mode.
+// as after all brokers have lost power. In Kafka mode, its notes are about groups: see groups.go.
 //
 // Source: PartitionChangeBuilder.electAnyLeader and maybePopulateTargetElr, and
 // ReplicationControlManager.handleBrokerShutdown and electLeader, 4.1.0.
@@ -30,6 +30,7 @@ type Watcher struct {
 	downAtMs   map[*model.Broker]int64
 	said       map[string]bool
 	notes      []Note // of the current step
+	groups     *groupWatcher
 }
 
 // state is what Kafka would know about a partition.
@@ -41,8 +42,15 @@ type state struct {
 
 // New returns a watcher, whose Observe must get each event after the model.
 func New(m *model.Model, words narration.Language) *Watcher {
-	return &Watcher{model: m, words: words, partitions: map[*model.Partition]*state{},
-		downAtMs: map[*model.Broker]int64{}, said: map[string]bool{}}
+	w := &Watcher{
+		model:      m,
+		words:      words,
+		partitions: map[*model.Partition]*state{},
+		downAtMs:   map[*model.Broker]int64{},
+		said:       map[string]bool{},
+	}
+	w.groups = newGroupWatcher(m, w.say)
+	return w
 }
 
 func (w *Watcher) of(p *model.Partition) *state {
@@ -62,6 +70,7 @@ func (w *Watcher) say(m message, args ...any) {
 // Observe takes the next event.
 func (w *Watcher) Observe(e event.Event) {
 	if w.model.Settings.KafkaMode {
+		w.groups.observe(e)
 		return
 	}
 	n, p := w.model.Broker(e.Broker), w.model.Partition(e.Partition)
@@ -180,11 +189,20 @@ func (w *Watcher) Electing(r *model.Log, allowUnclean bool) {
 	}
 }
 
+// Inspected is called when a script expects something of a group's commits.
+func (w *Watcher) Inspected(g *model.Group) { w.groups.inspected(g) }
+
 // EndStep returns the notes on the command that has just run.
 func (w *Watcher) EndStep() (notes []Note) {
-	if w.model.Settings.KafkaMode {
-		return nil
+	if !w.model.Settings.KafkaMode {
+		w.checkLeaders()
 	}
+	notes, w.notes = w.notes, nil
+	return notes
+}
+
+// checkLeaders looks for leaders that are dead, or that wait for a dead follower.
+func (w *Watcher) checkLeaders() {
 	fenced := w.fenced()
 	for _, p := range w.model.Partitions {
 		switch leader := p.Leader; {
@@ -195,6 +213,4 @@ func (w *Watcher) EndStep() (notes []Note) {
 			w.checkFollowers(p, p.ISR)
 		}
 	}
-	notes, w.notes = w.notes, nil
-	return notes
 }
