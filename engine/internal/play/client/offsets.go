@@ -111,7 +111,7 @@ func (c *Consumer) SendCommit(commit Commit, done func(outcome kerr.Code, wasSki
 	e.Err = NetworkException // unless the coordinator answers
 	x := c.newExchange(OffsetCommitAPI)
 	x.serve = func(at *sim.Coordinator) {
-		if commit.SkipIfUnchanged && !x.delivery.HasFault {
+		if commit.SkipIfUnchanged && x.delivery == (Delivery{}) {
 			skipped := c.skipIfUnchanged(at, &commit.Request)
 			if skipped {
 				x.respondQuietly(kerr.None)

@@ -61,20 +61,25 @@ func (w *faultWriter) reckless() faultHistory {
 		w.one("", " segment.bytes=300 log.retention.check.interval.ms=2000 "+
 			w.one("cleanup.policy=compact", "retention.ms=8000", "retention.bytes=300")), w.settings())
 	for range 8 {
-		var more faultHistory
-		more.add(w.one(w.fatalFault(), w.fatalFault(), "elect --unclean", "restart "+w.broker(),
+		w.insert(&h, w.one(w.fatalFault(), w.fatalFault(), "elect --unclean", "restart "+w.broker(),
 			"producer "+w.one("till", "bar")+w.settings(), "topic orders partitions=3",
 			"consumer "+w.one("kitchen", "grill")+w.one("", " --group cooks", " --group cooks")+
 				w.sometimes("--rate 1/s")+w.sometimes("--commit before", "max.poll.records=1")+
 				w.sometimes("auto.offset.reset=earliest", "auto.offset.reset=none"),
 			w.one("kill", "leave")+" "+w.one("kitchen", "grill"),
-			w.one("tear 9", "flip 70", "flip 7")+" --on "+w.broker()), w.wait())
-		at := w.IntN(len(h.faults))
-		if !slices.Contains(h.faults[max(at-4, 0):at], "load 200/s") { // which a wait would prolong
-			h.faults = slices.Insert(h.faults, at, more.faults...)
-		}
+			w.one("tear 9", "flip 70", "flip 7")+" --on "+w.broker())+";"+w.wait())
 	}
 	return h
+}
+
+// insert puts lines at a random place among the faults, unless their waits would prolong a burst.
+func (w *faultWriter) insert(h *faultHistory, lines string) {
+	var more faultHistory
+	more.add(lines)
+	at := w.IntN(len(h.faults))
+	if !slices.Contains(h.faults[max(at-4, 0):at], "load 200/s") {
+		h.faults = slices.Insert(h.faults, at, more.faults...)
+	}
 }
 
 // add takes lines that are separated by semicolons.

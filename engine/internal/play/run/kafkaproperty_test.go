@@ -189,19 +189,21 @@ func TestKafkaModeLosesRecordsWithWeakerSettings(t *testing.T) {
 }
 
 func TestKafkaModesModelMatchesTheDisksAfterEachLine_CI(t *testing.T) {
-	property(func(s *trial, h faultHistory) (err error) {
-		for line := range h.lines(s.Session) {
-			if err = s.run(line); err == nil && s.cluster != nil {
-				s.cluster.Unmetered(func() { err = s.compareModel() })
-			}
-			if err != nil {
-				return err
-			}
+	property(modelMatchesAfterEachLine).check(t, 40, (*faultWriter).reckless)
+}
+
+func modelMatchesAfterEachLine(s *trial, h faultHistory) (err error) {
+	for line := range h.lines(s.Session) {
+		if err = s.run(line); err == nil && s.cluster != nil {
+			s.cluster.Unmetered(func() { err = s.compareModel() })
 		}
-		sends := s.model.Sends
-		return s.run(fmt.Sprint("expect acknowledged-count=", sends.Sent-sends.Failed,
-			" failed-count=", sends.Sent-sends.Acknowledged))
-	}).check(t, 40, (*faultWriter).reckless)
+		if err != nil {
+			return err
+		}
+	}
+	sends := s.model.Sends
+	return s.run(fmt.Sprint("expect acknowledged-count=", sends.Sent-sends.Failed,
+		" failed-count=", sends.Sent-sends.Acknowledged))
 }
 
 // eventsOf collects a session's events, without what only brings its views up to date.
@@ -217,29 +219,31 @@ func eventsOf(s *Session) *[]event.Event {
 }
 
 func TestKafkaModeIsTheSameWhenWatchedWithItsWaitsSplit_CI(t *testing.T) {
-	property(func(s *trial, h faultHistory) error {
-		watched := &trial{probe: probe{Session: New(Options{Story: true, JSON: true})}}
-		want, got := eventsOf(s.Session), eventsOf(watched.Session)
-		if err := s.play(h); err != nil {
-			return err
+	property(isTheSameWhenWatched).check(t, 20, (*faultWriter).reckless)
+}
+
+func isTheSameWhenWatched(s *trial, h faultHistory) error {
+	watched := &trial{probe: probe{Session: New(Options{Story: true, JSON: true})}}
+	want, got := eventsOf(s.Session), eventsOf(watched.Session)
+	if err := s.play(h); err != nil {
+		return err
+	}
+	for i, line := range s.script {
+		if d, err := time.ParseDuration(strings.TrimPrefix(line, "wait ")); err == nil {
+			first := d.Milliseconds() >> (i % 8)
+			line = fmt.Sprintf("wait %dms;wait %dms", first, d.Milliseconds()-first)
 		}
-		for i, line := range s.script {
-			if d, err := time.ParseDuration(strings.TrimPrefix(line, "wait ")); err == nil {
-				first := d.Milliseconds() >> (i % 8)
-				line = fmt.Sprintf("wait %dms;wait %dms", first, d.Milliseconds()-first)
-			}
-			for part := range strings.SplitSeq(line, ";") {
-				if err := watched.run(part); err != nil {
-					return err
-				}
-			}
-		}
-		a, b := append(*got, event.Event{}), append(*want, event.Event{})
-		for i := range min(len(a), len(b)) {
-			if !reflect.DeepEqual(a[i], b[i]) {
-				return fmt.Errorf("event %d is\n%T %+v, want\n%T %+v", i, a[i].What, a[i], b[i].What, b[i])
+		for part := range strings.SplitSeq(line, ";") {
+			if err := watched.run(part); err != nil {
+				return err
 			}
 		}
-		return watched.compareModel()
-	}).check(t, 20, (*faultWriter).reckless)
+	}
+	a, b := append(*got, event.Event{}), append(*want, event.Event{})
+	for i := range min(len(a), len(b)) {
+		if !reflect.DeepEqual(a[i], b[i]) {
+			return fmt.Errorf("event %d is\n%T %+v, want\n%T %+v", i, a[i].What, a[i], b[i].What, b[i])
+		}
+	}
+	return watched.compareModel()
 }

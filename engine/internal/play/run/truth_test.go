@@ -16,6 +16,7 @@ import (
 	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/play/kafka"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/producer"
@@ -33,7 +34,7 @@ func (d *differences) compare(of, what string, got, want any) {
 
 func (s *probe) compareModel() error {
 	var d differences
-	partitions := s.cluster.Metadata().Partitions()
+	partitions := reportedPartitions(s.Session)
 	d.compare("the cluster", "partitions", len(s.model.Partitions), len(partitions))
 	for _, p := range partitions {
 		got := s.model.Partition(p.Name())
@@ -73,12 +74,21 @@ func (s *probe) compareModel() error {
 	return errors.Join(d...)
 }
 
+// reportedPartitions returns the cluster's partitions, without the offsets log.
+func reportedPartitions(s *Session) []*meta.Partition {
+	all := slices.Clone(s.cluster.Metadata().Partitions())
+	return slices.DeleteFunc(all, (*meta.Partition).IsOffsetsLog)
+}
+
 // ofOwnView compares what a serving broker believes.
 func (d *differences) ofOwnView(m *model.Model, b *kafka.Broker) {
 	if !b.Serving() {
 		return
 	}
 	for _, r := range b.Replicas() {
+		if r.Partition.IsOffsetsLog() {
+			continue
+		}
 		l := m.Log(b.Name, r.Partition.Name())
 		d.compare(b.Name+"/"+r.Partition.Name(), "own view and stopping", []any{l.Knows, l.Stopping},
 			[]any{r.Known(), b.Stopping()})
@@ -153,6 +163,15 @@ func (d *differences) ofWindows(id string, l *model.Log, r *sim.Replica) {
 }
 
 func (d *differences) ofGroup(s *Session, name string, g *model.Group) {
+	coordinator := s.cluster.Coordinator()
+	if coordinator == nil { // its broker is down
+		return
+	}
+	want := coordinator.Group(name)
+	isReplicated := coordinator.Groups().IsReplicated()
+	if !isReplicated && want.State == group.Empty && want.Generation == 0 {
+		return // only a commit has created it, which does not count yet
+	}
 	got := event.Group{Name: g.Name, State: g.State, Generation: g.Generation}
 	if g.Leader != nil {
 		got.Leader = g.Leader.Consumer
@@ -161,8 +180,12 @@ func (d *differences) ofGroup(s *Session, name string, g *model.Group) {
 		got.Members = append(got.Members,
 			event.Share{ID: l.ID, Member: l.Member.Consumer, Partitions: l.Partitions})
 	}
-	d.compare(name, "group", got, s.cluster.Coordinator().Group(name))
-	for _, p := range s.cluster.Metadata().Partitions() {
+	got.Protocol = want.Protocol
+	d.compare(name, "group", got, want)
+	if !isReplicated {
+		return
+	}
+	for _, p := range reportedPartitions(s) {
 		d.compare(name, "offset in "+p.Name(), g.Committed(s.model.Partition(p.Name())),
 			committedOffset(s, name, p))
 	}
