@@ -28,6 +28,10 @@ func FuzzPlay(f *testing.F) {
 		kafka + "producer p retries=1; consumer a --group g --rate 2/s; load 2/s --keys 2; wait 4s; " +
 			`fault "Produce,client=p q,delay=1s"; kill b; stop; kill a; wait 12s; restart B --blank; ` +
 			"elect --unclean; crash controller; expect failed-count=0..2 elr=",
+		kafka + "config offsets.topic.replication.factor=2 offsets.retention.minutes=1; slow C 1s; " +
+			"topic orders-dlt; reset g 0; send a b; consumer c --group g --fail-on a " +
+			"--on-error dead-letter partition.assignment.strategy=roundrobin,range; wait 9s; kill app; " +
+			"topic orders min.insync.replicas=2; expect coordinator=C",
 		fenced + "send a --from till --delay; txn commit --from till; deliver; show transactions",
 		version1 + unmarked + "txn begin; send a; restart B; heal; wait 2m; show log; " + isolated,
 		pendingOffset + "consumer c --isolation read_committed; poll; process --to orders --sms; " +

@@ -106,6 +106,43 @@ func TestTheNewWordsAreStillNamesAndRecords(t *testing.T) {
 	passes(t, kafka+"consumer a; kill a; kill b; wait 15s; expect isr=A,C")
 }
 
+func TestCommandsExplainWhatTheyCannotDoWithTheOffsetsLog(t *testing.T) {
+	const (
+		hosted = kafka + "config offsets.topic.replication.factor=1; "
+		tooFew = kafka + "config offsets.topic.replication.factor=4; "
+		topic  = "topic __consumer_offsets "
+	)
+	for _, settings := range []string{"", "partitions=2", "flush.messages=1 retention.ms=1"} {
+		refuses(t, hosted+topic+settings, scenario.CodeSyntax, "can only set")
+	}
+	for script, want := range map[string]string{
+		kafka + topic + "flush.messages=1":                  "only if config sets",
+		tooFew + topic + "flush.messages=1":                 "factor to 3",
+		tooFew + "show offsets":                             "factor to 3",
+		hosted + "kill C; show offsets":                     "no broker is the coordinator",
+		hosted + "send a --" + topic:                        "internal",
+		hosted + "consumer c --" + topic:                    "internal",
+		"elect A --" + topic:                                "internal",
+		hosted + "elect --unclean --partition 1 --" + topic: "only partition 0",
+	} {
+		refuses(t, script, scenario.CodeImpossible, want)
+	}
+}
+
+func TestADeadLetterProducerIsOnlyKilledWithItsConsumer(t *testing.T) {
+	refuses(t, kafka+"topic orders-dlt; consumer c --fail-on a --on-error dead-letter; wait 1s; "+
+		"send a; wait 1s; kill c-dlt", scenario.CodeImpossible, "write kill c")
+}
+
+func TestResetsCreateALimitedNumberOfGroups(t *testing.T) {
+	script := kafka
+	for i := range 28 {
+		script += "reset g" + strings.Repeat("x", i) + " 0; "
+	}
+	passes(t, script+"reset g latest; expect error=NONE")
+	refuses(t, script+"reset other 0", scenario.CodeLimit, "groups")
+}
+
 func TestAListOfAssignorsKeepsItsOrderWithoutRepeats(t *testing.T) {
 	const setting = "config partition.assignment.strategy="
 	got := play(kafka+setting+"RoundRobin, range,roundrobin", scenario.Options{}).Text()

@@ -91,6 +91,24 @@ func TestEnablingUncleanElectionsWaitsForTheControllersCheck(t *testing.T) {
 	})
 }
 
+func TestRepairingTheOffsetsLog(t *testing.T) {
+	const hosted = "replicas=2 offsets.topic.replication.factor=2 auto.offset.reset=earliest "
+	const offline = hosted + "; stop A; stop B; wait 2s; restart A; wait 5s; expect coordinator=none;"
+	playEach(t, map[string]string{
+		"min.insync.replicas": hosted + `min.insync.replicas=2; stop A
+			topic orders min.insync.replicas=1; send a; consumer c --group g; wait 20s; expect processed=
+			topic __consumer_offsets min.insync.replicas=1; wait 20s; expect processed=a committed=1`,
+		"all elections": offline + "elect --unclean; wait 1s; expect coordinator=A leader=A",
+		"its election": offline + `elect --unclean --topic __consumer_offsets; wait 1s
+			expect coordinator=A leader=none`,
+		"another election": offline + "elect --unclean --topic orders; wait 1s; expect coordinator=none",
+		"its setting": offline + `topic __consumer_offsets unclean.leader.election.enable=true
+			wait 5m; expect coordinator=A leader=none`,
+		"preferred": hosted + `; restart B; wait 5s; expect coordinator=A
+			elect --preferred; wait 1s; expect coordinator=B error=NONE`,
+	})
+}
+
 // The ranges under load are those observed on Kafka 4.1.0, with a proxy that delayed the fetches.
 func TestASlowFollowerDelaysAcks(t *testing.T) {
 	const (

@@ -24,6 +24,7 @@ type Sender struct {
 	wakeup   wakeup
 	previous *Sender // the run that this one has replaced, which may still be sending
 	isKilled bool
+	owner    string
 	onIdle   func() // if set, it is called when no record waits for a callback
 
 	pending       []pendingRecord // they wait for metadata or memory, oldest first
@@ -55,6 +56,7 @@ func (c *Cluster) newSender(name string, settings meta.ProducerSettings,
 	s := &Sender{
 		cluster:    c,
 		previous:   c.senders[name],
+		owner:      owner.Name,
 		settings:   settings,
 		wakeup:     wakeup{cluster: c},
 		freeMemory: settings.BufferMemory,
@@ -87,7 +89,7 @@ func (c *Cluster) Sender(name string) *Sender { return c.senders[name] }
 func (s *Sender) Kill() {
 	s.cluster.loads.Stop(s.producer.Name, nil)
 	var abandoned []int
-	for run := s; run != nil && !run.isKilled; run = run.previous {
+	for run := s; run != nil && !run.isKilled && run.owner == s.owner; run = run.previous {
 		run.isKilled = true
 		run.timer.Stop()
 		run.network.close()
@@ -97,6 +99,9 @@ func (s *Sender) Kill() {
 	slices.Sort(abandoned)
 	s.cluster.Emit(nil, event.ProducerKilled{Name: s.producer.Name, Records: abandoned})
 }
+
+// Owner returns the name of the consumer whose application has this producer, or "".
+func (s *Sender) Owner() string { return s.owner }
 
 // Killed reports whether Kill has been called. Such a producer must not be asked to send.
 func (s *Sender) Killed() bool { return s.isKilled }

@@ -58,7 +58,7 @@ func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
 	case slices.ContainsFunc(s.model.Brokers, hasName):
 		return s.impossible(c, errKillWhich, name)
 	case s.killsProducer(name):
-		return s.needRunningProducer(c, name)
+		return s.canKillProducer(c, name)
 	case s.consumers[name] != nil:
 		return s.needLoop(c, l)
 	case name == syntax.Controller:
@@ -191,8 +191,8 @@ func (s *kafkaMode) slow(c *command) *Error {
 func (s *kafkaMode) elect(c *command) *Error {
 	firstFailure := kerr.None
 	wasNeeded := false
-	for _, l := range s.targets {
-		code := s.kafka.ElectLeader(s.partition(l.Partition), c.Has("--unclean"))
+	for _, p := range s.electionPartitions(c) {
+		code := s.kafka.ElectLeader(p, c.Has("--unclean"))
 		if code != kerr.ElectionNotNeeded {
 			wasNeeded = true
 			firstFailure = cmp.Or(firstFailure, code)

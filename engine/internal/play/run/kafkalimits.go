@@ -62,3 +62,13 @@ func (s *kafkaMode) canAddFault(c *command, _ *model.Log) *Error {
 	}
 	return nil
 }
+
+// canReset limits the groups that resets create. A consumer without --group has a group too.
+func (s *kafkaMode) canReset(c *command, _ *model.Log) *Error {
+	const limit = maxGroups + maxLoops
+	isNew := s.model.Group(c.Get("GROUP").Text) == nil
+	if isNew && len(s.model.AllGroups()) >= limit {
+		return s.overLimit(c, errGroups, limit)
+	}
+	return nil
+}

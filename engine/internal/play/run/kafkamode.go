@@ -41,7 +41,7 @@ func (s *kafkaMode) actions() map[string]action {
 		"consumer": {run: s.startConsumer, ready: s.canStartLoop},
 		"rate":     {run: s.setRate, ready: s.canSetRate},
 		"seek":     {run: s.seek, ready: s.canSeek, scope: consumersPartitions},
-		"reset":    {run: s.reset, scope: consumersPartitions},
+		"reset":    {run: s.reset, ready: s.canReset, scope: consumersPartitions},
 		"leave":    {run: s.leave, ready: s.canControlLoop},
 		"freeze":   {run: s.freezeOrThaw, ready: s.canControlLoop},
 		"thaw":     {run: s.freezeOrThaw, ready: s.canControlLoop},

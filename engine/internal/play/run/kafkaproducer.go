@@ -9,6 +9,9 @@ import (
 var errProducerKilled = message{"{0} has been killed: start it again with producer {0}",
 	"{0} ถูก kill ไปแล้ว ให้เริ่มใหม่ด้วย producer {0}"}
 
+var errOwnedProducer = message{"{0} runs in the process of {1}: write kill {1}",
+	"{0} ทำงานอยู่ใน process ของ {1} ให้เขียน kill {1}"}
+
 func (s *kafkaMode) startProducer(c *command) *Error {
 	settings, _ := c.ProducerSettings() // the parser has refused a conflict
 	s.kafka.NewSender(c.Get("NAME").Text, settings)
@@ -46,6 +49,14 @@ func (s *kafkaMode) needRunningProducer(c *command, name string) *Error {
 		return s.impossible(c, errProducerKilled, name)
 	}
 	return nil
+}
+
+func (s *kafkaMode) canKillProducer(c *command, name string) *Error {
+	owner := s.kafka.Sender(name).Owner()
+	if owner != "" {
+		return s.impossible(c, errOwnedProducer, name, owner)
+	}
+	return s.needRunningProducer(c, name)
 }
 
 func (s *kafkaMode) send(c *command) *Error {

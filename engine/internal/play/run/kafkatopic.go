@@ -17,6 +17,9 @@ func (s *kafkaMode) canCreateOrAlterTopic(c *command, l *model.Log) *Error {
 	if !s.kafka.CanPlace() {
 		return s.impossible(c, errCannotPlace)
 	}
+	if c.Get("NAME").Text == meta.OffsetsTopic {
+		return s.needOffsetsLog(c)
+	}
 	t := s.cluster.Metadata().Topic(c.Get("NAME").Text)
 	if t == nil {
 		return s.canChangeTopic(c, l)

@@ -17,7 +17,29 @@ func (w *scriptWriter) anyKafkaConfig() string {
 		w.sometimes("unclean.leader.election.enable=true", "eligible.leader.replicas.version=0") +
 		w.sometimes("log.retention.check.interval.ms=5s") + w.sometimes("flush.messages=3") +
 		w.sometimes("auto.offset.reset=earliest") + w.sometimes("group.initial.rebalance.delay.ms=0") +
-		w.sometimes("partition.assignment.strategy=cooperative-sticky", "max.message.bytes=80")
+		w.sometimes("partition.assignment.strategy=cooperative-sticky", "max.message.bytes=80") +
+		w.one("", " offsets.topic.replication.factor="+w.one("1", "2", "3")) +
+		w.sometimes("offsets.retention.minutes=1")
+}
+
+// anyOperatorLine returns a line that repairs the cluster, or starts an incident.
+func (w *scriptWriter) anyOperatorLine(broker, consumer, at string) string {
+	durability := w.one("min.insync.replicas=1", "min.insync.replicas=3", "flush.messages=1",
+		"flush.messages=9", "unclean.leader.election.enable=true")
+	storage := w.one("retention.ms=1s", "retention.bytes=1", "segment.bytes=100", "segment.ms=1",
+		"cleanup.policy=compact", "cleanup.policy=delete", "max.message.bytes=70",
+		"segment.index.bytes=24 index.interval.bytes=1")
+	return w.one(
+		"topic orders "+w.one(durability, storage),
+		"topic __consumer_offsets "+durability,
+		"topic orders-dlt",
+		"elect --topic __consumer_offsets "+w.one("--preferred", "--unclean"),
+		"slow "+broker+" "+w.one("0", "300ms", "5s", "40s"),
+		"kill "+w.one("p", "q", "app", "k-dlt"),
+		"reset "+w.one("g", "g", consumer)+" "+w.one("earliest", "latest", "2")+at,
+		"consumer "+consumer+" --fail-on "+w.one("tea", "2", "null")+
+			w.one("", " --on-error skip", " --on-error dead-letter")+
+			w.one("", " --group g", " --group g partition.assignment.strategy=roundrobin,range"))
 }
 
 // anyKafkaLine returns any of the commands that Kafka mode takes, whether or not it can run.
@@ -28,7 +50,8 @@ func (w *scriptWriter) anyKafkaLine(s *Session) string {
 	on, offset := at+w.sometimes("--on "+broker), fmt.Sprint(w.IntN(6))
 	send := w.one("send tea", "send a=1 b=2 c=3", "delete a") + w.fault() + at
 	wait := "wait " + w.one("0", "1ms", "3ms", "10ms", "200ms", "1s", "4s", "12s", "50s")
-	return w.one(send, send, wait, wait, wait, wait, wait, wait,
+	operator := w.anyOperatorLine(broker, consumer, at)
+	return w.one(send, send, wait, wait, wait, wait, wait, wait, operator, operator, operator,
 		"producer "+w.one("p", "q")+w.sometimes("acks=0", "--acks 1", "enable.idempotence=false")+
 			w.sometimes("retries=1", "linger.ms=0", "batch.size=0", "retry.backoff.ms=0 retries=9")+
 			w.sometimes("buffer.memory=20kB max.block.ms=1s",

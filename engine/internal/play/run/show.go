@@ -13,6 +13,8 @@ func (s *runner) canShow(c *command, r *model.Log) *Error {
 	switch c.Get("argument").Text {
 	case "index":
 		return s.needUp(c, r)
+	case "offsets":
+		return s.canShowOffsets(c)
 	case "batch":
 		if len(r.Segments) == 0 {
 			return s.impossibleAt(c, r, errNoBatch, c.Get("OFFSET").N)

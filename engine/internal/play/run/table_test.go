@@ -95,7 +95,7 @@ func TestEveryCommandHasAnOrdinaryUseThatRuns(t *testing.T) {
 	}
 	for _, start := range []string{"", "config replicas=2\nsend k=a\nsend b --delay\ncrash B\n",
 		"send a\ncrash\n", "producer p --transactional\nconsumer a --group g\nconsumer b --group g\n" +
-			"rebalance\nfreeze b\n", "config replicas=2\n", "config mode=kafka\nconsumer a\n"} {
+			"rebalance\nfreeze b\n", "config replicas=2\n", "config mode=kafka replicas=2\nconsumer a\n"} {
 		c := checker{Rules: NewRules(narration.Language{}, "", "")}
 		for _, use := range c.uses(start, start) {
 			name := syntax.Lines(use)[0].Name

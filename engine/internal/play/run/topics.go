@@ -65,13 +65,15 @@ func (s *runner) partitions(c *command, scope scope) ([]*model.Partition, *Error
 	}
 	group := s.model.Group(cmp.Or(c.Get("GROUP").Text, c.Get("--group").Text))
 	switch name := c.Get("--topic"); {
+	case name.Text == meta.OffsetsTopic: // like any command without a log, it gets the first one
+		return s.model.Partitions[:1], s.canSelectOffsetsLog(c)
 	case name.Given():
 		t := s.model.Topic(name.Text)
 		if t == nil {
 			return nil, s.unknownTopic(c, name.Text)
 		}
 		topics = []*model.Topic{t}
-	case aboutConsumer && group != nil:
+	case aboutConsumer && group != nil && len(group.Topics) > 0:
 		topics = group.Topics
 	case aboutConsumer && !c.Has("GROUP") && s.consumerOf(c) != nil:
 		topics = s.consumerOf(c).Topics

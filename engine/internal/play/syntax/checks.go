@@ -1,6 +1,7 @@
 package syntax
 
 import (
+	"slices"
 	"strings"
 
 	"kaenlog/engine/batch"
@@ -11,11 +12,32 @@ func checkTopic(p *Parser, c *Command) *Error {
 	switch name := c.Get("NAME"); {
 	case meta.CheckName(name.Text) == nil:
 		return nil
+	case name.Text == meta.OffsetsTopic && p.mode != stepMode:
+		return checkOffsetsTopic(p, c)
 	case strings.Contains(name.Text, "="):
 		return p.fail(name.Column, errMissing, "NAME", c.synopsis())
 	default:
 		return p.fail(name.Column, errTopicName)
 	}
+}
+
+// offsetsTopicSettings are those that a script may change for the groups' log.
+const offsetsTopicSettings = "min.insync.replicas|unclean.leader.election.enable|flush.messages"
+
+var errOffsetsTopicSetting = message{"for __consumer_offsets, topic can only set {0}",
+	"สำหรับ __consumer_offsets คำสั่ง topic ตั้งได้แค่ {0}"}
+
+func checkOffsetsTopic(p *Parser, c *Command) *Error {
+	given := c.Values[1:] // the first is the name
+	if len(given) == 0 {
+		return p.fail(c.Column, errOffsetsTopicSetting, p.or(offsetsTopicSettings))
+	}
+	for _, v := range given {
+		if !slices.Contains(strings.Split(offsetsTopicSettings, "|"), v.name) {
+			return p.fail(v.Column, errOffsetsTopicSetting, p.or(offsetsTopicSettings))
+		}
+	}
+	return nil
 }
 
 func checkFaults(p *Parser, c *Command) *Error {

@@ -228,8 +228,7 @@ func checkKill(p *Parser, c *Command) *Error {
 	if !ok || strings.Contains(p.letters, name.Text) {
 		return nil
 	}
-	config := Command{Values: p.configs}
-	isInCluster := broker.N < config.Number("replicas", 1)
+	isInCluster := broker.N < p.configured().Number("replicas", 1)
 	if isInCluster || !slices.Contains(p.namesOf("producer"), name.Text) {
 		c.Values[0] = broker
 		c.Echo[1] = broker.Text

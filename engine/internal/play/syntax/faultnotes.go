@@ -32,6 +32,9 @@ var (
 		" {0} เป็น group ให้เขียน group={0} หรือระบุชื่อ member"}
 	noteNoSender = message{"the script has no {0} that could send {1}",
 		" script ไม่มี {0} ที่จะส่ง {1}"}
+	noteNoSearch = message{
+		"consumers search for a coordinator only if config sets offsets.topic.replication.factor",
+		" consumer จะหา coordinator ก็ต่อเมื่อ config ตั้ง offsets.topic.replication.factor"}
 	noteNotFollowers = message{"; rules do not act on followers, so use isolate for those",
 		" และ rule ไม่มีผลกับ follower ถ้าจะตัด follower ให้ใช้ isolate"}
 )
@@ -58,6 +61,9 @@ func (p *Parser) introduce(c *Command) {
 		add("group", cmp.Or(c.Get(groupOption.name).Text, name)) // it commits under its own name
 		if c.Has(groupOption.name) {
 			add("member", name)
+		}
+		if c.Get(onErrorOption.name).Text == string(event.DeadLetterOnError) {
+			add("producer", name+event.DeadLetterSuffix)
 		}
 	}
 }
@@ -125,6 +131,8 @@ func (p *Parser) whyNoClient(rule fault.Rule) string {
 	is := func(kind string) bool { return slices.Contains(p.namesOf(kind), rule.Client) }
 	_, broker, isBroker := option.Choice(rule.Client, BrokerNames)
 	switch {
+	case rule.API == "FindCoordinator" && !p.configured().Has("offsets.topic.replication.factor"):
+		return p.say(noteNoSearch)
 	case rule.Client == "" && senders == nil && rule.API == "Fetch":
 		return p.say(noteNoSender, "consumer", rule.API) + p.say(noteNotFollowers)
 	case rule.Client == "" && senders == nil:

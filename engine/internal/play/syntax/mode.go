@@ -59,6 +59,9 @@ func (m Mode) commandNames() (all []string) {
 // Mode returns the mode that the lines so far have chosen.
 func (p *Parser) Mode() Mode { return p.mode }
 
+// configured returns the config lines so far as one command.
+func (p *Parser) configured() *Command { return &Command{Values: p.configs} }
+
 // Fork returns a parser for trying out a line as the next one, whatever the script's length.
 func (p Parser) Fork() *Parser {
 	p.commands, p.configs = 0, slices.Clip(p.configs)

@@ -21,6 +21,8 @@ var (
 		", จะถูกส่งไปเป็นส่วนหนึ่งของ value ให้คั่น record ด้วยช่องว่างอย่างเดียว"}
 	noteKeyValue = message{`"key" and "value" are the keys of two records; for one, write {0}`,
 		`บรรทัดนี้ส่งสอง record ที่มี key เป็น "key" กับ "value" ถ้าจะส่ง record เดียวให้เขียน {0}`}
+	noteUnusedReset = message{"this reset affects no consumer: {0}",
+		"reset นี้ไม่มีผลกับ consumer ตัวใดเลย เพราะ{0}"}
 	noteJSON = message{
 		"this JSON is not sent as typed; write send --json JSON or send --json KEY=JSON",
 		"JSON นี้จะไม่ถูกส่งตามที่พิมพ์ ให้เขียน send --json JSON หรือ send --json KEY=JSON"}
@@ -38,10 +40,23 @@ func (p *Parser) Notes(c *Command, known func(option, name string) bool) []Note 
 	switch q := c.singleQuoted; {
 	case c.name == "fault":
 		return p.faultNotes(c)
+	case c.name == "reset":
+		return p.resetNotes(c)
 	case q.column > 0:
 		return []Note{{c.Line, q.column, p.say(noteSingleQuotes, q.corrected)}}
 	}
 	return p.recordNotes(c, known)
+}
+
+// resetNotes points out a group that no consumer of the script uses. That is not an error, because
+// a reset may prepare a group for a consumer that is yet to be typed.
+func (p *Parser) resetNotes(c *Command) []Note {
+	group := c.Get("GROUP")
+	why := p.whyNoName("group", group.Text, p.namesOf("group"))
+	if why == "" {
+		return nil
+	}
+	return []Note{{c.Line, group.Column, p.say(noteUnusedReset, why)}}
 }
 
 // recordNotes returns notes for the records of a send that look like something else. They cannot be

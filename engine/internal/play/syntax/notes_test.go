@@ -82,3 +82,28 @@ func TestKafkasNamesLeadToOurSpelling(t *testing.T) {
 		}
 	}
 }
+
+func TestALineThatCanAffectNoClientGetsANote(t *testing.T) {
+	const (
+		hosted = "config offsets.topic.replication.factor=1\n"
+		member = "\nconsumer ann --group cooks --fail-on bad --on-error dead-letter"
+	)
+	for lines, want := range map[string]string{
+		"reset cooks 0":                           "",
+		"reset coks 0":                            "did you mean cooks?",
+		"reset ann 0":                             "no group ann",
+		"fault FindCoordinator,delay=1s":          "offsets.topic.replication.factor",
+		hosted + "fault FindCoordinator,delay=1s": "",
+		"fault Produce,delay=1s,client=ann-dlt":   "",
+	} {
+		p := NewParser(narration.Language{})
+		commands, errs := p.Script([]byte("config mode=kafka\n" + lines + member))
+		if errs != nil {
+			t.Fatalf("%s: %s", lines, errs[0].Message)
+		}
+		notes := p.Notes(commands[len(commands)-2], nil)
+		if (notes == nil) != (want == "") || !strings.Contains(fmt.Sprint(notes), want) {
+			t.Errorf("%s: got %v, want %q", lines, notes, want)
+		}
+	}
+}
