@@ -65,6 +65,8 @@ func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
 		"without its key":  {"consumer c --fail-on k=a", "consumer c --fail-on a,b"},
 		"with commas":      {"config partition.assignment.strategy=range,sticky"},
 		"rate NAME":        {"slow ann 5s"},
+		"missing GROUP":    {"reset earliest"},
+		"topic NAME":       {"wait 1s; config retention.ms=1", "topic --alter orders"},
 		"missing DURATION": {"slow C"},
 		"reset GROUP":      {"reset g", "reset g --to-earliest", "seek 0 --group g"},
 	} {

@@ -104,7 +104,8 @@ func TestRepairingTheOffsetsLog(t *testing.T) {
 		"another election": offline + "elect --unclean --topic orders; wait 1s; expect coordinator=none",
 		"its setting": offline + `topic __consumer_offsets unclean.leader.election.enable=true
 			wait 5m; expect coordinator=A leader=none`,
-		"preferred": hosted + `; restart B; wait 5s; expect coordinator=A
+		"preferred": hosted + `; restart B; consumer c --group g; wait 5s
+			expect --group g coordinator=A
 			elect --preferred; wait 1s; expect coordinator=B error=NONE`,
 	})
 }
@@ -138,7 +139,7 @@ func TestASlowFollowerDelaysAcks(t *testing.T) {
 func TestKillingAProducer(t *testing.T) {
 	playEach(t, map[string]string{
 		"loses its buffer": `; producer p linger.ms=5s; send a; wait 1s; kill p; wait 3m
-			expect log= acknowledged= failed=`,
+			expect log= acknowledged= failed= error=LOST`,
 		"leaves a request on its way": `network.latency.ms=100; send a; wait 2s; send b; wait 50ms
 			kill app; wait 1s; expect log=a,b acknowledged=a failed=`,
 		"stops only its loads": `; producer p; load 1/s; producer q; load 1/s; wait 2s

@@ -122,7 +122,7 @@ func (q *query) ofCallbacks() (string, unknown) {
 	for _, r := range records {
 		if r.Partition != nil {
 			q.list.Add(itoa(int64(r.Partition.Index)))
-		} else if !r.Failed() {
+		} else if !r.Failed() && !r.Abandoned {
 			return "", unknown{awaits: errNotPlaced}
 		}
 	}
@@ -132,6 +132,8 @@ func (q *query) ofCallbacks() (string, unknown) {
 // callbackError names an exception as Java does, unless the script expects it by its code.
 func (q *query) callbackError(r *model.Record) string {
 	switch {
+	case r.Abandoned:
+		return syntax.ErrorLost
 	case r.Callback == nil:
 		return syntax.ErrorPending
 	case !r.Failed():

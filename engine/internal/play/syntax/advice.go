@@ -113,3 +113,16 @@ func (p *Parser) meantSpelling(s *spec, typed string) string {
 	}
 	return meantLines[key]
 }
+
+var orAlterTopic = message{"; to change a topic here, write topic NAME {0}",
+	" ถ้าจะแก้ค่าของ topic ตรงนี้ ให้เขียน topic NAME {0}"}
+
+// lateConfig returns the error for a config line that follows another command.
+func (p *Parser) lateConfig(c *Command) *Error {
+	err := p.fail(c.Column, errLateConfig)
+	first := c.Values[0]
+	if p.mode == kafkaMode && first.setting.Topic {
+		err.Message += p.say(orAlterTopic, first.label()+"="+first.Text)
+	}
+	return err
+}

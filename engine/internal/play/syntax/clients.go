@@ -48,8 +48,8 @@ var (
 	errFailOnTwice = message{"a consumer fails on one value: remove one --fail-on",
 		"consumer หนึ่งตัวใส่ --fail-on ได้ค่าเดียว ให้ลบออกหนึ่งอัน"}
 	orList       = message{", or several of them with commas", " หรือใส่หลายค่าโดยคั่นด้วย ,"}
-	orSlowClient = message{"; to slow a consumer down, write rate NAME N/s",
-		" ถ้าจะให้ consumer ช้าลง ให้เขียน rate NAME N/s"}
+	orSlowClient = message{", as in slow C 5s; to slow a consumer down, write rate NAME N/s",
+		" เช่น slow C 5s ถ้าจะให้ consumer ช้าลง ให้เขียน rate NAME N/s"}
 )
 
 var (

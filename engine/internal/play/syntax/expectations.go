@@ -63,6 +63,7 @@ var (
 	perGroup = []string{"processed", "committed", "lost", "repeated", "assigned", "revoked",
 		"members", "idle", "generation", "group-state", "lag", "skipped"}
 	perConsumer = append([]string{"position"}, perGroup...)
+	takesGroup  = slices.Concat(perGroup, []string{"coordinator"}) // all groups have the same one
 )
 
 var anyOrderOption = param{name: "--any-order"}
@@ -93,7 +94,7 @@ func checkExpect(p *Parser, c *Command) *Error {
 	for _, option := range []struct {
 		name    string
 		applies []string
-	}{{onOption.name, perBroker}, {groupOption.name, perGroup}, {fromConsumer.name, perConsumer},
+	}{{onOption.name, perBroker}, {groupOption.name, takesGroup}, {fromConsumer.name, perConsumer},
 		{anyOrderOption.name, lists}} {
 		applies := func(v Value) bool { return slices.Contains(option.applies, v.Subject()) }
 		if v := c.Get(option.name); v.Given() && !slices.ContainsFunc(c.Values, applies) {

@@ -95,7 +95,7 @@ func (p *Parser) foreseeMode(text string) {
 
 func checkConfig(p *Parser, c *Command) *Error {
 	if p.started {
-		return p.fail(c.Column, errLateConfig)
+		return p.lateConfig(c)
 	}
 	next := *p
 	if v := c.Get("mode"); v.Given() && p.mode != anyMode && p.line >= p.modeLine {

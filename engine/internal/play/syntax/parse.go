@@ -171,6 +171,8 @@ func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 		return p.fail(c.recordWords[0].column(), errJSONAlone)
 	case l.atJSON:
 		return l.jsonRecord(c)
+	case given == 1 && slices.Contains(c.wordsFor(1), c.Get("GROUP").Text): // as in reset earliest
+		return p.fail(c.Column, errMissing, "GROUP", p.synopsis(c))
 	case c.needs(given) != "":
 		return p.fail(c.Column, errMissing, c.needs(given), p.synopsis(c))
 	}
