@@ -140,3 +140,58 @@ func TestTheHeadlineNamesAReplicaThatCatchesUp(t *testing.T) {
 		}
 	}
 }
+
+// The parts of the scripts of incidentCases.
+const (
+	oneBroker     = "config mode=kafka; "
+	hostedCluster = "config mode=kafka replicas=3 min.insync.replicas=2 " +
+		"offsets.topic.replication.factor=3; "
+	annJoins  = "consumer ann --group cooks"
+	annHasTea = annJoins + "; wait 4s; send tea; wait 5s; "
+	annAbsent = "config mode=kafka offsets.retention.minutes=1; " + annHasTea +
+		"leave ann; send rice; wait 1m; wait 1s"
+	badMeal = "; wait 4s; send tea bad rice; wait 3s"
+)
+
+// incidentCases end on headlines that random histories seldom reach.
+var incidentCases = []headlineCase{
+	{oneBroker + annJoins + " --rate 0.2/s" + badMeal + "; consumer bob --group cooks; wait 4s",
+		"is rebalancing", "waits for consumer ann, which has 2 records"},
+	{hostedCluster + annHasTea + "isolate A --controller; wait 15s", "zombie leader", "broker A"},
+	{oneBroker + annHasTea + "topic orders partitions=2; producer p; send x --partition 1; wait 2s",
+		"The new partition P1", "metadata.max.age.ms"},
+	{threeBrokers + annJoins + " --rate 1/s; load 3/s --keys 1; wait 12s", "lag", "hot partition P0"},
+	{"config mode=kafka retention.ms=2000; load 1/s; wait 5s", "retention.ms", "active segment"},
+	{"config mode=kafka retention.ms=2000; send tea; wait 5s", "retention.ms", "retention check"},
+	{"config mode=kafka retention.bytes=99; load 1/s; wait 5s", "retention.bytes", "active segment"},
+
+	{"config mode=kafka offsets.topic.replication.factor=3; " + annJoins + "; wait 1s",
+		"no coordinator", "only 1 broker"},
+	{threeBrokers + "config offsets.topic.replication.factor=1; " + annHasTea + "stop C; wait 2s",
+		"no coordinator", "only replica on broker C"},
+	{hostedCluster + annHasTea + "kill C; wait 2s", "broker C, has gone down", "commits"},
+	{hostedCluster + annHasTea + "kill C; wait 12s", "had no coordinator for up to", "broker A"},
+	{hostedCluster + annHasTea + "crash C; wait 12s", "Broker A", "still relies on broker C"},
+	{hostedCluster + annHasTea + "isolate B; wait 2s", "Commits are held up", "silent broker B"},
+	{hostedCluster + annHasTea + "topic orders min.insync.replicas=1; stop A; stop B; wait 3s",
+		"Commits are held up", "min.insync.replicas"},
+	{hostedCluster + annHasTea + "crash A; crash B; crash C; restart A; restart B; restart C; " +
+		"leave ann; producer p; wait 12s", "were lost", "lacked them"},
+
+	{threeBrokers + "slow C 5s; load 1/s; wait 4s", "waiting", "the slow broker C"},
+	{threeBrokers + "slow C 200ms; load 1/s; wait 4s", "200 ms longer", "still in the ISR"},
+	{oneBroker + "send tea rice; kill app", "died with 2 records", "2 records reached no log"},
+	{oneBroker + annJoins + " --fail-on bad" + badMeal, "stuck on bad", "P0 must wait"},
+	{oneBroker + annJoins + " --fail-on bad --on-error skip" + badMeal, "1 record skipped", "bad"},
+	{oneBroker + "topic orders-dlt; " + annJoins + " --fail-on bad --on-error dead-letter" + badMeal,
+		"bad is a dead letter", "orders-dlt"},
+	{oneBroker + annHasTea + "reset cooks earliest", "not reset", "members"},
+	{oneBroker + annHasTea + "leave ann; reset cooks earliest", "were reset", "next consumer"},
+	{annAbsent, "expired", "auto.offset.reset"},
+	{annAbsent + "; " + annJoins + "; wait 4s", "1 record skipped", "had expired"},
+	{annAbsent + "; " + annJoins + " auto.offset.reset=earliest; wait 4s", "beginning", "had expired"},
+}
+
+func TestTheHeadlineNamesTheCauseOfAnIncident(t *testing.T) {
+	checkHeadlineCases(t, "", incidentCases)
+}

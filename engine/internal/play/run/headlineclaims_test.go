@@ -11,6 +11,7 @@ import (
 )
 
 // What each part of a headline claims, in terms of the story's tables and the model's facts.
+// headlinecauses_test.go has the claims about hidden causes, the coordinator and incidents.
 
 type headlineClaim struct {
 	pattern *regexp.Regexp
@@ -32,7 +33,8 @@ const (
 	someOfUs = `((?:[A-C], )*(?:[A-C] and )?[A-C])`
 )
 
-var headlineClaims = slices.Concat(harmClaims, writeClaims, groupClaims)
+var headlineClaims = slices.Concat(harmClaims, writeClaims, groupClaims, causeClaims,
+	coordinatorClaims, incidentClaims)
 
 var harmClaims = []headlineClaim{
 	{lostCount, func(w *witness, words []string) bool {
@@ -161,7 +163,7 @@ var writeClaims = []headlineClaim{
 			number(w.partition(words[1]), "epoch") > 0
 	}),
 	claim(`P(\d) (?:has too few|has fewer|is below)`, func(w *witness, words []string) bool {
-		minimum := number(w.state["settings"]["min.insync.replicas"], "value")
+		minimum := w.topicSetting("min.insync.replicas")
 		return int64(len(w.partition(words[0])["isr"].([]any))) < minimum
 	}),
 }
@@ -215,8 +217,8 @@ var groupClaims = []headlineClaim{
 			!anyRow(w.state["assignments"],
 				func(r storytest.Row) bool { return r["group"] == words[0] && r["standing"] == "owned" })
 	}),
-	claim(`is rebalancing`, func(w *witness, _ []string) bool {
-		return w.state["groups"]["cooks"]["state"] != "Stable"
+	claim(`Group (\w+) is rebalancing`, func(w *witness, words []string) bool {
+		return strings.HasSuffix(w.state["groups"][words[0]].Text("state"), "Rebalance")
 	}),
 	claim(`(\w+) is silent, and the group waits`, func(w *witness, words []string) bool {
 		return slices.Contains(w.state["groups"]["cooks"]["members"].([]any), any("consumer:"+words[0]))

@@ -21,11 +21,20 @@ func TestHeadlinesFollowFromWhatHappened_CI(t *testing.T) {
 		seeds = 40
 	}
 	seen := map[string]bool{}
-	for seed := range seeds {
+	for _, c := range incidentCases {
+		err := checkHeadlines(t, faultHistory{setup: strings.Split(c.script, "; ")}, seen)
+		if err != nil {
+			t.Errorf("%s: %v", c.script, err)
+		}
+	}
+	for seed := range seeds + seeds/2 {
 		w := newFaultWriter(seed)
 		history := w.reckless()
 		if seed%2 == 0 {
 			history = w.busyShop()
+		}
+		if seed >= seeds {
+			history = w.withIncidents(history)
 		}
 		if checkHeadlines(t, history, seen) == nil {
 			continue
@@ -61,6 +70,31 @@ func (w *faultWriter) busyShop() faultHistory {
 	return h
 }
 
+// withIncidents adds failing records and an operator's commands to a history, and usually moves its
+// groups to the brokers.
+func (w *faultWriter) withIncidents(h faultHistory) faultHistory {
+	if w.IntN(5) > 0 {
+		h.setup[0] += " offsets.topic.replication.factor=" + w.one("3", "3", "3", "2", "1")
+	}
+	h.setup[0] += w.sometimes("offsets.retention.minutes=1")
+	for range 4 {
+		var more faultHistory
+		failOn := fmt.Sprintf(" --fail-on n%d --on-error ", 1+w.IntN(30))
+		more.add(w.one("slow "+w.broker()+w.one(" 300ms", " 2s", " 6s", " 40s"),
+			"kill till;wait 1s;producer till;"+w.steadyLoad(),
+			"topic orders "+w.one("min.insync.replicas=1", "min.insync.replicas=3", "partitions=4",
+				"unclean.leader.election.enable=true", "retention.ms=4000"),
+			w.cook()+failOn+w.one("retry", "skip"),
+			w.one("", "leave ann;leave bob;")+"reset cooks "+w.one("earliest", "latest", "3"),
+			w.one("kill C", "crash C", "stop C", "isolate C")), "wait "+w.one("300ms", "4s", "12s"))
+		at := w.IntN(len(h.faults))
+		if !slices.Contains(h.faults[max(at-4, 0):at], "load 200/s") { // which a wait would prolong
+			h.faults = slices.Insert(h.faults, at, more.faults...)
+		}
+	}
+	return h
+}
+
 func (w *faultWriter) steadyLoad() string {
 	return "load " + w.one("0.5/s", "1/s", "2/s", "4/s") + w.sometimes("--keys 1")
 }
@@ -79,7 +113,8 @@ func (w *faultWriter) cook() string {
 type snapshot struct {
 	ms                            int64 // since the cluster started
 	lost, skipped, processedTwice int
-	lostOnArrival                 int // the lost records that are not still on their way
+	lostOnArrival                 int            // the lost records that are not still on their way
+	polled                        map[string]int // by consumer
 	stalled                       []string
 	groups                        map[string]groupProgress
 }
@@ -88,10 +123,15 @@ type groupProgress struct {
 	processed, backlog       int64
 	committed, highWatermark map[string]int64 // by partition; committed is -1 without a commit
 	firstPosition            map[string]int64
+	backlogs                 map[string]int64
 }
 
 func snapshotOf(m *model.Model, startMs int64, last snapshot) snapshot {
 	f := snapshot{ms: m.NowMs - startMs, groups: map[string]groupProgress{}}
+	f.polled = map[string]int{}
+	for _, c := range m.Consumers {
+		f.polled[c.Name] = len(c.Polled)
+	}
 	for _, p := range m.Partitions {
 		survivors, _ := p.Survivors()
 		for _, b := range m.Batches() {
@@ -106,7 +146,7 @@ func snapshotOf(m *model.Model, startMs int64, last snapshot) snapshot {
 	}
 	for _, r := range m.Records() {
 		waitedMs := m.NowMs - r.SentMs - r.From.Settings.LingerMs
-		if r.Callback == nil && r.Partition != nil && waitedMs >= 1000 {
+		if r.IsWaiting() && r.Partition != nil && waitedMs >= 1000 {
 			f.stalled = append(f.stalled, r.Partition.ShortName())
 		}
 	}
@@ -125,9 +165,10 @@ func snapshotOf(m *model.Model, startMs int64, last snapshot) snapshot {
 func progressOf(g *model.Group, last groupProgress) groupProgress {
 	f := groupProgress{processed: int64(len(g.Processed)), backlog: g.Backlog(g.Started()...),
 		committed: map[string]int64{}, highWatermark: map[string]int64{},
-		firstPosition: map[string]int64{}}
+		firstPosition: map[string]int64{}, backlogs: map[string]int64{}}
 	maps.Copy(f.firstPosition, last.firstPosition)
 	for _, p := range g.Started() {
+		f.backlogs[p.Name] = g.Backlog(p)
 		f.committed[p.Name] = g.Committed(p)
 		f.highWatermark[p.Name] = p.HighWatermark()
 		if _, isKnown := f.firstPosition[p.Name]; !isKnown {

@@ -65,7 +65,9 @@ func anyKafkaLines(random *rand.Rand) []string {
 	lines := []string{"config mode=kafka broker.session.timeout.ms=3000 replica.lag.time.max.ms=4000" +
 		pick(" replicas=3| replicas=3 min.insync.replicas=2| replicas=2|") + pick("| partitions=2") +
 		pick("| unclean.leader.election.enable=true| network.latency.ms=40| fsync=on") +
-		pick("|| segment.bytes=400 retention.ms=3000| segment.bytes=400 cleanup.policy=compact")}
+		pick("|| segment.bytes=400 retention.ms=3000| segment.bytes=400 cleanup.policy=compact") +
+		pick("|| offsets.topic.replication.factor=1| offsets.topic.replication.factor=2|"+
+			" offsets.topic.replication.factor=3")}
 	for i := range 40 {
 		broker, member := pick("A|A|B|C"), pick("k1|k2")
 		choices := []string{
@@ -77,7 +79,11 @@ func anyKafkaLines(random *rand.Rand) []string {
 					" request.timeout.ms=500 delivery.timeout.ms=900"),
 			"consumer " + member + pick("| --group g| --group g max.poll.interval.ms=2000") +
 				pick("| --rate 1/s| --rate 1/s --commit before") + " auto.offset.reset=" +
-				pick("earliest|earliest|latest|none"),
+				pick("earliest|earliest|latest|none") +
+				pick("||| --fail-on n2| --fail-on n1 --on-error skip| --fail-on n1 --on-error dead-letter"),
+			pick("slow C 2s|slow B 40s|kill p|kill app|reset g earliest|reset g 1|topic orders-dlt|" +
+				"topic orders min.insync.replicas=1|topic orders min.insync.replicas=3|" +
+				"topic orders cleanup.policy=compact"),
 			pick("kill|leave|freeze|thaw|seek 0 --from") + " " + member,
 			pick("stop|kill|crash|crash --keep 30|isolate|isolate --controller") + " " + broker,
 			pick("restart|restart|restart --blank|heal") + " " + broker,

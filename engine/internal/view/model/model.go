@@ -35,7 +35,7 @@ type Model struct {
 	copyEnd        CopyEnd // what the current event does to the copies that it ends
 	skipped        skippedCount
 	ProcessedTwice Harm // the records that a group has processed more than once, at any offset
-	DeadLettered   Harm // the records that a group has sent to a dead-letter topic
+	DeadLettered   int  // the records that a group has sent to a dead-letter topic
 
 	// In the order in which they first started.
 	Producers []*Producer

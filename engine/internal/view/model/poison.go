@@ -42,8 +42,27 @@ func (m *Model) processingFailed(p *Partition, e event.ProcessingFailed) {
 	if e.Policy == event.DeadLetterOnError && !history.IsDeadLettered {
 		history.IsDeadLettered = true
 		g.histories[failed.Record] = history
-		m.DeadLettered.include(1, failed.Record)
+		m.DeadLettered++
+		c.deadLetter = failed
 	}
+}
+
+// settleDeadLetter follows the end of a consumer's send to its dead-letter topic. If no broker has
+// written that copy, the group has not dealt with the original after all.
+func (m *Model) settleDeadLetter(run *Run, sent *Record) {
+	original := run.deadLetter
+	run.deadLetter = Read{}
+	if original.Record == nil || sent.Fate() != NotWritten {
+		return
+	}
+	g := run.Group
+	history := g.histories[original.Record]
+	history.IsDeadLettered = false
+	g.histories[original.Record] = history
+	g.reach(original.Record.Partition, original.Offset)
+	g.finished[original.Record.Partition] = 0
+	m.DeadLettered--
+	m.skipped.isCurrent = false
 }
 
 // releasePolled moves the records of a partition from Polled to Released.

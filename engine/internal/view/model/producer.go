@@ -23,6 +23,7 @@ type Producer struct {
 	Loads    map[*Topic]int64
 
 	SendsDeadLetters bool // it belongs to a consumer, and is never the script's current producer
+	owner            *Run // that consumer
 }
 
 // Idempotent reports whether the producer has an id.
@@ -54,7 +55,8 @@ func (m *Model) startProducer(e event.ProducerStarted) {
 	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID, ProducerState: event.ProducerState{
 		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch},
 		Settings: e.Settings, Before: p.Settings, Buffer: p.Buffer, Loads: p.Loads}
-	p.SendsDeadLetters = e.Owner != event.Consumer{}
+	p.owner = m.Run(e.Owner)
+	p.SendsDeadLetters = p.owner != nil
 	if !p.SendsDeadLetters {
 		m.producers[""] = p
 	}
@@ -80,8 +82,9 @@ type Record struct {
 	Callback    *event.Completed // nil while it waits
 	Abandoned   bool             // its producer was killed, so it never gets a callback
 
-	hasSMS  bool
-	cleaned Standing // Compacted or Deleted, once a broker has done that to a copy
+	deadLetterBy *Run // if it is the copy of a record that this consumer has failed to process
+	hasSMS       bool
+	cleaned      Standing // Compacted or Deleted, once a broker has done that to a copy
 }
 
 // Batch is what a producer or the coordinator sends to one partition, however often.

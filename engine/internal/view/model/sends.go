@@ -48,6 +48,7 @@ func (m *Model) handedOver(e event.RecordsQueued) {
 	for _, queued := range e.Records {
 		r := m.Record(queued.ID)
 		r.From, r.Topic, r.SentMs = from, topic, m.NowMs
+		r.deadLetterBy = from.owner
 	}
 	m.Sends.Sent += len(e.Records)
 	from.Buffer.Blocked += len(e.Records)
@@ -86,6 +87,9 @@ func (r *Record) IsWaiting() bool { return r.Callback == nil && !r.Abandoned }
 // endWait counts a record that has got its callback, or has been abandoned.
 func (m *Model) endWait(r *Record) {
 	m.Sends.complete(r, m.NowMs)
+	if r.deadLetterBy != nil {
+		m.settleDeadLetter(r.deadLetterBy, r)
+	}
 	if p := r.Partition; p != nil {
 		p.Sends.complete(r, m.NowMs)
 		for len(p.waiting) > 0 && !p.waiting[0].IsWaiting() {

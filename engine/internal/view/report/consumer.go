@@ -175,8 +175,8 @@ func (r *Reporter) processingFailed(c *model.Consumer, e event.ProcessingFailed)
 			"SKIPPED: {0} ประมวลผล {2} ไม่สำเร็จ จึงข้ามไป")
 	default:
 		it = r.tellOf(records, "dead-letter",
-			"{0} fails to process {2}, sends a copy to the dead-letter topic {3}, and goes on.",
-			"{0} ประมวลผล {2} ไม่สำเร็จ จึงส่งสำเนาเข้า dead-letter topic {3} แล้วทำตัวถัดไป",
+			"{0} fails to process {2}, and sends a copy to the dead-letter topic {3}.",
+			"{0} ประมวลผล {2} ไม่สำเร็จ จึงส่งสำเนาเข้า dead-letter topic {3}",
 			failed.Topic.Name+event.DeadLetterSuffix)
 	}
 	it.Recurs = true
@@ -231,6 +231,10 @@ func (r *Reporter) groupChanged(m *model.Run, e event.GroupChanged) {
 		r.tellShared(nil, "evict", SessionExpires, name, g, duration(m.Settings.SessionTimeoutMs))
 	case isRemoved:
 		r.tellShared(nil, "evict", HoldsUpRebalance, name, g)
+	case e.Kind == group.RebalanceStarted && e.Cause == group.NotReplicated:
+		it := r.tell("group", "The assignment of {3} is not replicated in time, so it rebalances again.",
+			"assignment ของ group {3} replicate ไม่ทันเวลา จึงต้อง rebalance ใหม่", g)
+		it.Recurs = true
 	case e.Kind == group.RebalanceStarted && e.Cause != group.Joined && len(m.Group.Listed) > 0:
 		r.tellShared(nil, "group", RebalanceBegins, g)
 	}

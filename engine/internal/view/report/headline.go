@@ -30,7 +30,8 @@ type Headlines struct {
 	// waiting for its followers.
 	riskyProducers map[*model.Partition]*model.Producer
 
-	whyNoCommit map[commitOf]string // what has last removed a commit
+	whyNoCommit map[commitOf]string  // what has last removed a commit
+	strandedMs  map[*model.Run]int64 // since when a consumer has been without its coordinator
 }
 
 // NewHeadlines returns the headlines of a reporter's run.
@@ -39,6 +40,7 @@ func NewHeadlines(r *Reporter) *Headlines {
 		Reporter:       r,
 		riskyProducers: map[*model.Partition]*model.Producer{},
 		whyNoCommit:    map[commitOf]string{},
+		strandedMs:     map[*model.Run]int64{},
 	}
 }
 
@@ -59,6 +61,8 @@ type episode struct {
 	incident  Headline        // the last dead letter, or what has last happened to a group's offsets
 	abandoned []*model.Record // the buffer of the last producer that was killed
 
+	coordinatorGapMs int64 // the longest that a consumer has been without its coordinator
+
 	slowestAckMs int64
 	stalled      []*model.Partition // those with a record that has waited long for its ack
 	hasRetried   bool
@@ -70,6 +74,7 @@ func (h *Headlines) Follow(e event.Event) {
 	h.followClients(e)
 	h.followGroups(e)
 	h.followIncidents(e)
+	h.followCoordinator(e)
 	lost, duplicated := h.model.Harm()
 	if lost.Count > h.lost.Count || duplicated.Count > h.duplicated.Count {
 		h.lastHarmMs = e.TimeMs
@@ -100,7 +105,7 @@ func (h *Headlines) followFaults(e event.Event) {
 		}
 		h.noteRisk(e.Broker)
 	case event.Stopped:
-		if b := h.model.Broker(e.Broker); hasHandedOver(b) && !slices.Contains(h.stopped, b.Name) {
+		if b := h.model.Broker(e.Broker); h.hasHandedOver(b) && !slices.Contains(h.stopped, b.Name) {
 			h.stopped = append(h.stopped, b.Name)
 		}
 	case event.ControllerPower:
@@ -186,7 +191,7 @@ func (h *Headlines) At(nowMs int64, backlogs model.Backlogs) Headline {
 		h.coordinatorDown(), h.withCommits(h.outage()))
 	readProblem := cmp.Or(h.heldUpCommits(), h.stuckConsumer(), h.pollOverrun(), h.zombieReader(),
 		h.risingLag(now), h.rebalance(), h.undiscoveredPartition())
-	aftermath := cmp.Or(harm, h.slowBroker(), h.rejoining(), h.outcome(now), h.absence())
+	aftermath := cmp.Or(harm, h.slowBroker(), h.rejoining(), h.withCoordinatorGap(h.outcome(now)), h.absence())
 	routine := cmp.Or(h.formingGroup(), h.backlog(now), h.idleRetention(nowMs), h.keepingUp(now),
 		h.calm(nowMs))
 	chosen := cmp.Or(newHarm, writeProblem, readProblem, aftermath, routine)

@@ -1,6 +1,57 @@
 package report
 
+import (
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/view/model"
+)
+
 // The headlines about a coordinator that lives on the brokers.
+
+// followCoordinator measures how long consumers are without their coordinator. That begins when its
+// broker dies, although they may not notice for a long time.
+func (h *Headlines) followCoordinator(e event.Event) {
+	switch what := e.What.(type) {
+	case event.Killed, event.PowerCut:
+		for _, c := range h.model.Consumers {
+			if c.Coordinator == h.model.Broker(e.Broker) {
+				h.noteStranded(c.Run)
+			}
+		}
+	case event.CoordinatorLost:
+		h.noteStranded(h.model.Run(what.Consumer))
+	case event.CoordinatorFound:
+		run := h.model.Run(what.Consumer)
+		if sinceMs, ok := h.strandedMs[run]; ok {
+			h.coordinatorGapMs = max(h.coordinatorGapMs, e.TimeMs-sinceMs)
+			delete(h.strandedMs, run)
+		}
+	}
+}
+
+func (h *Headlines) noteStranded(run *model.Run) {
+	if _, ok := h.strandedMs[run]; !ok {
+		h.strandedMs[run] = h.model.NowMs
+	}
+}
+
+// withCoordinatorGap adds how consumers came through the episode to the outcome for the writes,
+// which may be empty.
+func (h *Headlines) withCoordinatorGap(writes Headline) Headline {
+	if h.coordinatorGapMs < stallMs || h.model.OffsetsLog.Leader == nil {
+		return writes
+	}
+	gap := h.say("Consumers had no coordinator for up to {0}", "consumer ขาด coordinator ไปนานสุด {0}",
+		h.roughly(h.coordinatorGapMs))
+	if writes != (Headline{}) {
+		writes.Rest += h.say(" {0}.", " · {0}", gap)
+		return writes
+	}
+	return Headline{
+		Lead: h.say("{0};", "{0}", gap),
+		Rest: h.say("now broker {0} is the coordinator.", "ตอนนี้ coordinator คือ broker {0}",
+			h.model.CoordinatorName()),
+	}
+}
 
 // coordinatorDown reports the time between a coordinator's death and the election of the next.
 func (h *Headlines) coordinatorDown() (none Headline) {

@@ -1,6 +1,8 @@
 package report
 
 import (
+	"strings"
+
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/group"
@@ -15,7 +17,12 @@ func (h *Headlines) followIncidents(e event.Event) {
 	switch what := e.What.(type) {
 	case event.ProcessingFailed:
 		h.noteFailure(what)
+	case event.Completed:
+		h.noteDeadLetter(h.model.Record(what.Records[0]))
 	case event.ProducerKilled:
+		if h.model.Producer(what.Name).SendsDeadLetters {
+			return // the end of its consumer is the news
+		}
 		h.begin("")
 		if len(what.Records) > 0 {
 			h.abandoned = h.recordsOf(what.Records)
@@ -40,21 +47,25 @@ func (h *Headlines) setIncident(lead, rest string) {
 }
 
 func (h *Headlines) noteFailure(e event.ProcessingFailed) {
+	if e.Policy != event.SkipOnError {
+		return
+	}
 	failed := h.model.Consumer(e.Consumer.Name).Released[0].Record
-	say := func(en, th string) string {
-		return h.say(en, th, e.Consumer.Name, recordName(failed),
-			failed.Topic.Name+event.DeadLetterSuffix, h.model.DeadLettered.Count)
+	h.whySkipped = h.say("consumer {0} failed to process {1}, and went on without it.",
+		"consumer {0} ประมวลผล {1} ไม่สำเร็จ จึงข้ามไปทำตัวถัดไป", e.Consumer.Name, recordName(failed))
+	h.lastHarmMs = h.model.NowMs
+}
+
+// noteDeadLetter follows a record's callback, which may be the ack of a dead letter.
+func (h *Headlines) noteDeadLetter(r *model.Record) {
+	if !r.From.SendsDeadLetters || r.Failed() {
+		return
 	}
-	switch e.Policy {
-	case event.SkipOnError:
-		h.whySkipped = say("consumer {0} failed to process {1}, and went on without it.",
-			"consumer {0} ประมวลผล {1} ไม่สำเร็จ จึงข้ามไปทำตัวถัดไป")
-		h.lastHarmMs = h.model.NowMs
-	case event.DeadLetterOnError:
-		h.setIncident(say("{3:record} dead-lettered:", "ส่งเข้า dead-letter topic แล้ว {3} record:"),
-			say("consumer {0} failed to process {1}, sent it to {2}, and went on.",
-				"consumer {0} ประมวลผล {1} ไม่สำเร็จ จึงส่งเข้า {2} แล้วทำตัวถัดไป"))
-	}
+	consumer := strings.TrimSuffix(r.From.Name, event.DeadLetterSuffix)
+	h.setIncident(
+		h.say("The record {0} is a dead letter:", "record {0} กลายเป็น dead letter:", recordName(r)),
+		h.say("consumer {0} failed to process it, sent it to {1}, and went on.",
+			"consumer {0} ประมวลผลไม่สำเร็จ จึงส่งเข้า {1} แล้วทำตัวถัดไป", consumer, r.Topic.Name))
 }
 
 func (h *Headlines) noteReset(e event.OffsetsReset) {

@@ -41,7 +41,11 @@ func (h *Headlines) noteRisk(broker string) {
 	}
 }
 
-func hasHandedOver(b *model.Broker) bool {
+func (h *Headlines) hasHandedOver(b *model.Broker) bool {
+	offsets := h.model.OffsetsLog
+	if offsets.Leader == b || offsets.Leader == nil && offsets.Replicas.Has(b.ID) {
+		return false
+	}
 	return !slices.ContainsFunc(b.Logs, func(l *model.Log) bool { return l.Partition.Leader == l })
 }
 

@@ -152,7 +152,7 @@ func (gr *gaugeRows) showTotals(e *entry) {
 		"failedRecord", id(gr.model.LastFailed),
 		"processedTwice", ofConsumers(twice),
 		"processedTwiceRecord", id(twice.Example),
-		"deadLettered", ofConsumers(gr.model.DeadLettered),
+		"deadLettered", ofConsumers(model.Harm{Count: gr.model.DeadLettered}),
 		"skipped", ofConsumers(skipped),
 		"skippedRecord", id(skipped.Example))
 	for _, p := range gr.model.Producers {
