@@ -23,7 +23,7 @@ const MAX_TRIES = 300;
 
 /** @type {(control: string) => string[]} */
 const writtenBy = (control) =>
-  control === "settings" ? controlOf(control).serves : commandsOf(control);
+  control.endsWith("settings") ? controlOf(control).serves : commandsOf(control);
 
 /** @type {(context: Context, source: Source, places: Places) => Promise<void>} */
 export async function checkButtons({ engine, report }, source, places) {

@@ -48,10 +48,10 @@ export function pressesOf({ controls, views }, { controls: { states, on, setting
     if (name === "run" && isRunnable) {
       return [{ edit: "run", ms: Math.min(Math.ceil(typed.ms / 1000 || 1) * 1000, MAX_RUN_MS) }];
     }
-    if (name === "settings" && isRunnable) {
-      return (settings ?? []).flatMap((setting) => setting.choices
-        .filter((value) => !setting.isLocked && value !== setting.value)
-        .map((value) => ({ edit: /** @type {const} */ ("setting"), name: setting.name, value })));
+    if (kind === "panel" && isRunnable) {
+      const rows = (settings ?? []).filter((row) => row.control === name && !row.isLocked);
+      return rows.flatMap((row) => row.choices.filter((value) => value !== row.value)
+        .map((value) => ({ edit: "setting", scope: row.scope, name: row.name, value })));
     }
     if (kind !== "button") return [];
     const isOnActor = hasStage && isOnStage || isRunnable && isOnCluster;

@@ -778,9 +778,20 @@ export interface StoryTables {
     cutOff?: boolean; fenced?: boolean; stopping?: boolean; killed?: boolean;
     /** Of one of several brokers, or in Kafka mode: it is down after a clean stop. */
     stopped?: boolean;
+    /** Of a broker in Kafka mode: the delay of each of its fetches, or 0. */
+    slowMs?: number;
+    /** Of a consumer in Kafka mode: true while it cannot find its group's coordinator. */
+    noCoordinator?: boolean;
+    /** Of a consumer in Kafka mode: the id of a record that it keeps failing on, or null. */
+    stuckOn?: string | null;
   };
   /** Only Kafka mode has a row, whose id is "controller". */
   controllers: { up: boolean };
+  /**
+   * If the groups live on the brokers: the replicas of their log, and the broker that leads it, or
+   * null. All are actor ids, as the controller sees them. The id is "groups".
+   */
+  coordinators: { broker: string | null; replicas: string[]; isr: string[] };
   /** In Kafka mode: the leader that a client has last heard of, or null for none. */
   routes: { actor: string; partition: string; leader: string | null };
   /** The settings, by name. A topic may override a value. */
@@ -830,6 +841,8 @@ export interface StoryTables {
     sequence: number | null;
     /** True if the producer received a successful ack for it. */
     acknowledged: boolean;
+    /** True if its producer was killed before its callback ran. */
+    abandoned?: boolean;
     /** Why consumers cannot read it, or null. */
     unreadable: Reason<"not-written" | "uncommitted" | "damaged" | "not-on-leader" | "lost"
       | "compacted" | "deleted"> | null;
@@ -982,6 +995,8 @@ export interface StoryTables {
     skipped: boolean;
     /** True if the consumer was sent it, and dropped it because its transaction had aborted. */
     dropped?: boolean;
+    /** True if the consumer failed on it, and sent it to the dead-letter topic. */
+    deadLettered?: boolean;
   };
   /** How a broker found an offset. The first event of a later step removes the row. */
   lookups: {
@@ -1018,8 +1033,12 @@ export interface StoryTables {
   };
   /** In Kafka mode: the records so far. The id is "all". */
   totals: {
-    /** `sent` is the sum of the other three. */
+    /** `sent` is the sum of the other three and `abandoned`. */
     sent: number; acknowledged: number; waiting: number; failed: number;
+    /** How many records will never have a callback, because their producer was killed. */
+    abandoned?: number;
+    /** How many records went to a dead-letter topic, or null without a consumer. */
+    deadLettered?: number | null;
     /** How many `expect acknowledged-lost` and `expect duplicated` list. */
     lost: number; duplicated: number;
     /** The id of one such record, or null. */

@@ -189,12 +189,12 @@ export type PlaygroundEdit = (
   | { edit: "records"; records: string }
   | { edit: "undo" }
   | { edit: "run"; ms: number }
-  | { edit: "setting"; name: string; value: string }
+  | { edit: "setting"; scope?: PanelSetting["scope"]; name: string; value: string }
   | ({ edit: "flip"; pos: number } & ReplicaPlace)
 ) & {
   /** first cut the script after this many steps, and remove its expect lines */
   steps?: number;
-  /** first cut the script at this time of the story; a cluster's setting ignores it */
+  /** first cut the script at this time of the story; a setting that acts from the start ignores it */
   atMs?: number;
   /** the `events` of the answer that the page has: allows a PartialAnswer */
   after?: number;
@@ -210,8 +210,10 @@ export interface Refusal {
 /** A row of Kafka mode's settings panel. */
 export interface PanelSetting {
   name: string;
-  /** a producer's acts from now on, and the cluster's from the start */
-  scope: "producer" | "cluster";
+  /** a producer's or a topic's acts from now on, and the others act from the start */
+  scope: "producer" | "consumer" | "topic" | "cluster";
+  /** the control that offers it */
+  control: string;
   /** the one in effect */
   value: string;
   choices: string[];
@@ -246,7 +248,7 @@ export interface ControlState {
   value: string;
   /** those that can work once the record field has text */
   readyWithRecord: string[];
-  brokers: { name: string; actor: string; up: boolean; isolated: boolean; ready: string[] }[];
+  brokers: { name: string; actor: string; up: boolean; isolated: boolean; isSlow: boolean; ready: string[] }[];
   consumers: { name: string; actor: string; isMember: boolean; frozen: boolean; ready: string[] }[];
   /** the name of the current consumer, or "" */
   consumer: string;
@@ -293,6 +295,8 @@ export interface PlaygroundAnswer extends PlayResult {
     /** in Kafka mode, as is their summary in one line */
     settings?: PanelSetting[];
     summary?: string;
+    /** the topic whose settings are listed */
+    topic?: string;
   };
   /** in Kafka mode: the number of the story's events, and its first and last time */
   events?: number;

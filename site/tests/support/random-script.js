@@ -100,13 +100,16 @@ export function randomKafkaScript(seed) {
     const broker = one(...brokers);
     const down = `${one("stop", "kill", "crash")} ${broker}`;
     return `${one(down, down, `${down}\nwait 10s\nrestart ${broker}`, `isolate ${broker}`,
+      `slow ${broker} 5s`, `kill ${one("till", member())}`, `${consumer()} --fail-on n9`,
+      "topic orders min.insync.replicas=1", "reset cooks earliest",
       "isolate A --controller", "crash controller", `${producer()}\nsend table1=ข้าวซอยไก่`,
       consumer(), `${one("leave", "freeze")} ${member()}`, `load ${one(0, 1, 10)}/s`,
       "topic a-long-topic-name partitions=2\nsend tea --topic a-long-topic-name",
     )}\nwait ${one(1, 4, 11)}s`;
   };
   return [`config mode=kafka replicas=${brokers.length} partitions=${one(1, 2, 3, 3, 4, 5, 7, 12)}`
-    + ` min.insync.replicas=${1 + below(brokers.length)}`, producer(),
+    + ` min.insync.replicas=${1 + below(brokers.length)}`
+    + sometimes(`offsets.topic.replication.factor=${brokers.length}`), producer(),
   ...Array.from({ length: one(0, 1, 2, 3, 6) }, consumer), "load 2/s", "wait 4s",
   ...Array.from({ length: 3 + below(4) }, lines), ""].join("\n");
 }

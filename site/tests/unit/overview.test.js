@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
+import { OF_GROUP, OF_PRODUCER } from "../../ui/cluster/overview/client-menus.js";
 import { RunHistory } from "../../ui/cluster/overview/history.js";
 import { Overview } from "../../ui/cluster/overview/overview.js";
 import { translator } from "../../ui/i18n.js";
@@ -23,7 +24,7 @@ const WIDTHS = [288, 390, 1016, 320, 600, 762, 930];
 const CLUSTER = `config mode=kafka replicas=3 partitions=3 min.insync.replicas=2
 producer till\nconsumer k1 --group cooks --rate 2/s\nload 3/s\nwait 5s\n`;
 const LESSON = { isLesson: true, isCompact: true, width: 762,
-  without: ["elect", "load", "rate", "add-member", "leave"] };
+  without: ["elect", "load", "rate", "add-member", "leave", ...OF_PRODUCER, ...OF_GROUP] };
 
 let klog;
 before(async () => {
@@ -121,6 +122,8 @@ const LESSON_STORIES = {
   "the most clients": `${CLUSTER}producer payments-gateway acks=1\nload 2/s
     consumer k2 --group cooks\nconsumer kitchen-of-the-day --group cooks
     isolate A --controller\nwait 11s\nheal A\nwait 2s`,
+  "a failing coordinator": `config offsets.topic.replication.factor=3
+    ${CLUSTER}slow B 2s\nkill C\nwait 11s\nkill till`,
   "too many partitions for portraits": `config mode=kafka partitions=6
     producer till acks=1\nsend tea --drop ack\nwait 1s`,
 };
@@ -215,7 +218,7 @@ test("on a phone the faults are in a menu, which fits the picture", async () => 
   const [x, y, w, h] = [..."xywh"].map((name) => parseFloat(vars[name]));
   assert.ok(contains(box, { x, y, w, h }));
   for (const item of children) item.props.onclick();
-  assert.deepEqual(presses, ["stop", "kill", "crash", "isolate", "isolate-controller"]
+  assert.deepEqual(presses, ["stop", "kill", "crash", "isolate", "isolate-controller", "slow"]
     .map((name) => ({ name, broker: "C" })));
   assert.deepEqual(find(view(), "choices"), []);
 });

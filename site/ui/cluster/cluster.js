@@ -33,8 +33,8 @@ export class Cluster {
 
   /** The settings among an element's controls. The playground page has them in its header. */
   settingsView() {
-    const { settings, player, playground } = this;
-    if (!player.isTimed || !playground.actions.has("settings")) return null;
+    const { settings, player } = this;
+    if (!player.isTimed || settings.rows.length === 0) return null;
     return { panel: settings.panel(),
       opener: h("span", { class: "action settings-opener" }, settings.button(),
         h("small", null, settings.summary)) };

@@ -18,10 +18,11 @@ export class Controls {
    * @param {Fields} fields
    */
   get(name, fields = {}) {
-    const { playground: { actions, presses }, player } = this.cluster;
+    const { playground: { actions, presses }, player, settings } = this.cluster;
     if (!actions.has(name) || (player.isTimed ? name === "elect" : !controlOf(name).isOnStage)) {
       return null;
     }
+    if (name === "consumer-settings") return settings.shortcutTo("consumer");
     return { disabled: !this.isReady(name, fields), press: (more = {}) =>
       presses.add({ ...fields, ...more, edit: "button", name }) };
   }
@@ -32,12 +33,13 @@ export class Controls {
    * @param {string} name
    * @param {Fields} fields
    */
-  isReady(name, { broker, member }) {
+  isReady(name, { broker, member, producer }) {
     const { playground: { actions: { state }, isGuided }, player, runner } = this.cluster;
     if (!state || runner.cut().atMs !== undefined) return true;
     if (!player.isTimed && !isGuided && !player.isPlaying && !player.isAtEnd) return false;
     const actor = state.brokers.find((each) => each.name === broker)
-      ?? state.consumers.find((each) => each.name === member);
+      ?? state.consumers.find((each) => each.name === member)
+      ?? state.producers.find((each) => each.name === producer);
     return (actor ?? state).ready.includes(name);
   }
 }

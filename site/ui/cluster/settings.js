@@ -7,6 +7,9 @@ import { icon } from "../stage/marks.js";
 /** @import { PanelSetting } from "../../runtime/internal.js" */
 /** @import { Playground } from "../playground/playground.js" */
 
+/** With more scopes than this, the panel shows one at a time. */
+const MAX_SCOPES_AT_ONCE = 2;
+
 export class Settings {
   /** @param {Playground} playground */
   constructor(playground) {
@@ -15,13 +18,42 @@ export class Settings {
     /** @private @type {HTMLElement | null} the button, while the panel is open */
     this.opener = null;
     /** @private the last choice, and why it was refused */
-    this.last = { name: "", refusal: "" };
+    this.last = { id: "", refusal: "" };
+    /** @private the scope that the reader has chosen */
+    this.scope = "";
   }
 
   /** @private */
   get controls() {
     const { shown, answer } = this.playground;
     return (shown ?? answer)?.controls;
+  }
+
+  /** @returns {PanelSetting[]} the rows that the lesson's controls offer */
+  get rows() {
+    const all = this.controls?.settings ?? [];
+    return all.filter(({ control }) => this.playground.actions.has(control));
+  }
+
+  /** @private The scopes in which the reader can change something. */
+  get scopes() {
+    return [...new Set(this.rows.filter(({ isLocked }) => !isLocked).map(({ scope }) => scope))];
+  }
+
+  /**
+   * Returns a control that opens the panel at a scope, or null if the panel lacks that scope.
+   * @param {PanelSetting["scope"]} scope
+   */
+  shortcutTo(scope) {
+    if (!this.scopes.includes(scope)) return null;
+    const press = () => {
+      const root = this.playground.context.host.shadowRoot;
+      const buttons = [...root?.querySelectorAll(".opens-settings") ?? []];
+      const visible = buttons.find((each) => each.clientWidth > 0) ?? buttons[0];
+      this.scope = scope;
+      if (visible instanceof HTMLElement) this.open(visible);
+    };
+    return { disabled: false, press };
   }
 
   /** @returns {string} */
@@ -37,7 +69,7 @@ export class Settings {
   }
 
   button() {
-    if (!this.controls?.settings?.some((each) => !each.isLocked)) return null;
+    if (this.scopes.length === 0) return null;
     const onclick = (/** @type {any} */ { currentTarget }) =>
       this.opener ? this.close() : this.open(currentTarget);
     return h("button", { "type": "button", "class": "opens-settings", onclick,
@@ -46,37 +78,51 @@ export class Settings {
   }
 
   panel() {
-    const { t } = this;
-    const all = this.controls?.settings;
-    if (!all || !this.opener) return null;
+    const { t, rows, scopes } = this;
+    if (!scopes[0] || !this.opener) return null;
     const onkeydown = (/** @type {KeyboardEvent} */ event) => {
       if (event.key !== "Escape") return;
       event.stopPropagation();
       this.close();
     };
-    const scopes = new Set(all.filter((each) => !each.isLocked).map((each) => each.scope));
-    const group = (/** @type {string} */ scope) => h("fieldset", null,
-      h("legend", null, h("b", null, t(`cluster.settings.${scope}`)), " ",
-        h("small", null, t(`cluster.settings.${scope}-effect`))),
-      all.filter((each) => each.scope === scope).map((each) => this.row(each)));
+    const hasTabs = scopes.length > MAX_SCOPES_AT_ONCE;
+    const chosen = scopes.find((scope) => scope === this.scope) ?? scopes[0];
+    const group = (/** @type {string} */ scope) => h("fieldset", { key: scope },
+      h("legend", null, !hasTabs && [h("b", null, t(`cluster.settings.${scope}`)), " "],
+        h("small", null, t(`cluster.settings.${scope}-effect`, { topic: this.controls?.topic }))),
+      rows.filter((each) => each.scope === scope).map((each) => this.row(each)));
     return h("div", { "class": "settings-panel", "role": "group", "tabindex": -1, onkeydown,
       "aria-label": t("cluster.settings.title") },
     button(icon("cross", 18), () => this.close(),
       { "class": "tool close", "aria-label": t("cluster.settings.close") }),
-    h("div", null, [...scopes].map(group)));
+    hasTabs && h("p", { class: "scopes" }, scopes.map((scope) => this.tab(scope, chosen))),
+    h("div", null, hasTabs ? group(chosen) : scopes.map(group)));
+  }
+
+  /**
+   * @private
+   * @param {string} scope
+   * @param {string} chosen
+   */
+  tab(scope, chosen) {
+    return button(this.t(`cluster.settings.${scope}`), () => {
+      this.scope = scope;
+      this.playground.context.update();
+    }, { "aria-pressed": scope === chosen });
   }
 
   /**
    * @private
    * @param {PanelSetting} setting
    */
-  row({ name, value, choices, isLocked, offBy }) {
+  row({ name, scope, value, choices, isLocked, offBy }) {
     const { t, last, playground: { presses } } = this;
     const pending = presses.pending.filter((each) => each.edit === "setting")
-      .findLast((each) => each.name === name);
+      .findLast((each) => each.name === name && each.scope === scope);
+    const id = `${scope} ${name}`;
     const onchange = (/** @type {any} */ { target }) => {
-      this.last = { name, refusal: "" };
-      presses.add({ edit: "setting", name, value: target.value });
+      this.last = { id, refusal: "" };
+      presses.add({ edit: "setting", scope, name, value: target.value });
     };
     const meaning = offBy ? t("cluster.settings.off-by", { name: offBy })
       : t(`cluster.settings.about.${name}`);
@@ -84,7 +130,7 @@ export class Settings {
       h("span", null, h("span", CODE, name), " ", h("small", { class: offBy && "off" }, meaning)),
       h("select", { value: pending?.value ?? value, disabled: isLocked, onchange },
         choices.map((choice) => h("option", { value: choice }, choice)))),
-    h("p", { class: "refusal", role: "alert" }, last.name === name && last.refusal || null)];
+    h("p", { class: "refusal", role: "alert" }, last.id === id && last.refusal || null)];
   }
 
   /**

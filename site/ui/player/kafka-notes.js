@@ -6,7 +6,7 @@ import { tool } from "./transport.js";
 
 /** @import { Player } from "./player.js" */
 
-/** @type {Record<string, string>} the example in Kafka mode that shows what each note says */
+/** @type {Record<string, string>} the example in Kafka mode that shows a note of step mode */
 export const NOTE_EXAMPLES = {
   "no-failover": "leader-unplugged",
   "restarted-leader": "leader-returns",
@@ -34,7 +34,7 @@ export function kafkaNotesView(player) {
     surfaces.kafkaNotes.draw();
   }
 
-  const link = (/** @type {string} */ id) => playgroundPage.url && h("a",
+  const link = (/** @type {string} */ id) => playgroundPage.url && NOTE_EXAMPLES[id] && h("a",
     { href: `${playgroundPage.url}#example=${NOTE_EXAMPLES[id]}` }, t("player.kafka-example"));
   return h("div", { role: "note" },
     h("div", null,

@@ -9,7 +9,7 @@ const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segme
   "records", "copies", "windows", "waiting", "assignments", "commits", "reads", "lookups",
   "groups", "members", "lags", "transactions", "producers", "pendingCommits", "held", "effects",
   "placements", "fetches", "controllers", "routes", "totals", "samples", "senders", "outgoing",
-  "marks", "headlines"];
+  "marks", "headlines", "coordinators"];
 
 export class Recording {
   /**

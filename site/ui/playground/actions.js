@@ -74,7 +74,7 @@ export class Actions {
     const pause = member?.frozen ? ["thaw", "freeze"] : ["freeze", "thaw"];
     if (!broker) return fault("freeze", ...pause);
     const power = broker.up ? ["crash", "restart"] : ["restart", "crash"];
-    const link = broker.isolated ? ["heal", "isolate"] : ["isolate", "heal"];
+    const link = broker.isolated || broker.isSlow ? ["heal", "isolate"] : ["isolate", "heal"];
     const elect = player.isTimed ? [] : fault("elect", "elect");
     // A lone broker has no other to be cut off from, or to follow.
     return [...fault("power", ...power),

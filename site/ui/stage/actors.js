@@ -2,12 +2,13 @@
 
 import { h } from "../dom.js";
 import { tileView } from "./clients.js";
+import { coordinatorOf } from "./conditions.js";
 import { middleOf } from "./geometry.js";
 import { lazyExtras } from "./lazy-extras.js";
 import { chip, chipOf, chipWidth, fitChip } from "./marks.js";
 import { part } from "./parts.js";
 import { DASHED, glyph, label, rect } from "./shapes.js";
-import { brokerStatus, clientStatus, wordsView } from "./status.js";
+import { brokerStatus, clientStatus, coordinatorTag, wordsView } from "./status.js";
 import { measure } from "./text.js";
 
 /** @import { Child } from "../dom.js" */
@@ -43,8 +44,11 @@ export function brokerView(t, moment, id, card) {
   // A low head has room for only one of the two.
   const status = head && isLow ? { text: "", colour: "soft" } : brokerStatus(t, moment, id);
   const spec = { name: cast.nameOf(id), status, up, isolated, leads, isZombie: role === "zombie" };
+  const titleWidth = layout.titleEnd - card.x;
+  const tag = layout.isCluster && coordinatorOf(state) === id
+    && coordinatorTag(t, [card.x + titleWidth / 2, card.y], titleWidth - 4);
   return h("g", { "data-actor": id, "data-up": `${up}` },
-    part(layout, id, brokerCard, t, layout, spec, card), head);
+    part(layout, id, brokerCard, t, layout, spec, card), head, tag);
 }
 
 /**

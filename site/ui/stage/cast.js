@@ -13,7 +13,7 @@ import { SQUEEZE, fitAmong, measure } from "./text.js";
 const AGES_FROM_MS = 3_600_000;
 /** The tables whose rows call for a mark of their own. */
 const MARKED = ["assignments", "commits", "windows", "lookups", "members", "held", "effects",
-  "reads", "fetches", "controllers", "pendingCommits"];
+  "reads", "fetches", "controllers", "pendingCommits", "coordinators"];
 /** The kinds of events that dropUnused asks about. */
 const TELLING = ["create", "fetch", "delete", "roll", "append"];
 /** @type {Actor} who sends, unless a script names a producer */

@@ -2,6 +2,7 @@
 
 import { describePlacements } from "./chain.js";
 import { isHeldBack } from "./clients.js";
+import { describeCoordinator, hindranceOf } from "./conditions.js";
 import { unreadOf } from "./overview.js";
 import { describeLookups } from "./lookup.js";
 import { describeFetches } from "./sizes.js";
@@ -117,6 +118,18 @@ function describeTransactions(t, state) {
 }
 
 /**
+ * Lists Kafka mode's killed producers, and the brokers and consumers that something hinders.
+ * @type {(t: Translate, state: State) => string[]}
+ */
+function describeConditions(t, state) {
+  return [...state.actors].flatMap(([id, { name, up }]) => {
+    const isKilled = !up && state.senders.has(id);
+    const condition = isKilled ? t("stage.status.killed") : hindranceOf(t, state, id)[0];
+    return condition ? `${name}: ${condition}` : [];
+  });
+}
+
+/**
  * @param {Translate} t
  * @param {State} state
  * @returns {string[]}
@@ -130,7 +143,8 @@ export function describe(t, state) {
       { from: nameOf(request.from), to: nameOf(request.to) })
       + (request.minBytes ? ` (${t("stage.min-bytes", request)})` : "")),
     ...describePlacements(t, state), ...describeFetches(t, state), ...describeLookups(t, state),
-    ...describeTransactions(t, state),
+    ...describeTransactions(t, state), ...describeCoordinator(t, state),
+    ...describeConditions(t, state),
     ...[...state.outgoing.values()].slice(0, MAX_RECORDS).map((batch) =>
       t("stage.say.batch", { ...batch, name: nameOf(batch.actor),
         state: t(`stage.say.batch.${batch.state}`) })),

@@ -12,7 +12,7 @@ import { overviewBar } from "./overview.js";
 import { fencedTag, partitionTag, replicaTile } from "./replica.js";
 import { DOTTED, arrow, glyph, label, line, rect } from "./shapes.js";
 import { barsView, limitsOf } from "./sizes.js";
-import { say } from "./status.js";
+import { coordinatorTag, say } from "./status.js";
 import { markView } from "./strip.js";
 import { assignmentLine } from "./wires.js";
 
@@ -179,6 +179,8 @@ function numberMarks(t) {
  */
 function clusterMarks(t) {
   const box = { x: 2, y: Y - 22, w: WIDTH - 4, h: 44 };
+  /** @type {(name: string, icon: string, words: Words) => Child} */
+  const hindered = (name, icon, words) => tile({ name, icon, look: "plain", lines: [words] }, box);
   return {
     leading: replicaTile(t, "leader", 24, box),
     following: replicaTile(t, "in-sync", 24, box),
@@ -188,6 +190,10 @@ function clusterMarks(t) {
     offline: replicaTile(t, "offline", 10, box),
     leaderless: partitionTag(t, "P0", { ...box, x: X - 35, w: 70 }, { isLeaderless: true }),
     fenced: fencedTag(t, X, Y, WIDTH),
+    coordinating: coordinatorTag(t, [X, Y], WIDTH),
+    slow: hindered("C", "clock", say(t, "stage.status.slow", "differs", { seconds: 5 })),
+    stuck: hindered("k1", "consumer", say(t, "stage.status.stuck", "differs", { record: "tea" })),
+    searching: hindered("k1", "consumer", say(t, "stage.status.no-coordinator", "differs")),
   };
 }
 

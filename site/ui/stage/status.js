@@ -1,8 +1,10 @@
 // The few words under each actor's name.
 
 import { h } from "../dom.js";
+import { hindranceOf } from "./conditions.js";
+import { around } from "./geometry.js";
 import { eventsSinceRestart } from "./restart.js";
-import { label, rect } from "./shapes.js";
+import { glyph, label, rect } from "./shapes.js";
 import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
@@ -41,6 +43,31 @@ export function wordsView(words, x, y, anchor, max, size = 12) {
   return h("g", { "data-position": text },
     rect({ x: left, y: y - size / 2 - 0.5, w, h: size + 2.5 }, 3, colour),
     label(shown, left + w / 2, y, { size, colour: "sheet", weight: 600, max: w - 4 }));
+}
+
+/**
+ * Draws the tag of the broker that coordinates the groups. A narrow tag has only its word, and the
+ * narrowest only its glyph.
+ * @param {Translate} t
+ * @param {import("./geometry.js").Point} centre
+ * @param {number} max its greatest width
+ */
+export function coordinatorTag(t, [x, y], max) {
+  const word = t("stage.role.coordinator");
+  const wordWidth = measure(word, 12, 400);
+  const hasWord = wordWidth + 4 <= max;
+  const hasGlyph = !hasWord || wordWidth + 26 <= max;
+  const w = Math.min((hasWord ? wordWidth + 4 : 0) + (hasGlyph ? 22 : 4), max);
+  return h("g", { "data-chip": "coordinator" },
+    rect(around([x, y], w, 16), 4, "indigo-bg", "indigo"),
+    hasGlyph && glyph("coordinator", x - w / 2 + 11, y, 12, "indigo"),
+    hasWord && label(word, x + (hasGlyph ? 8 : 0), y, { colour: "indigo" }));
+}
+
+/** @type {(t: Translate, state: Moment["state"], id: string) => Words | null} */
+function hindrance(t, state, id) {
+  const [text, ...short] = hindranceOf(t, state, id);
+  return text ? { ...strong(text, "differs"), short } : null;
 }
 
 /**
@@ -159,8 +186,9 @@ export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
     return { ...strong(text, "indigo"), short };
   }
   if (!partition.isr.includes(id)) return strong(t("stage.status.lagging"), "differs");
-  return isolated ? strong(t("stage.status.isolated"), "differs")
-    : { text: t("stage.follower.long"), short: t("stage.follower.short"), colour: "soft" };
+  if (isolated) return strong(t("stage.status.isolated"), "differs");
+  return hindrance(t, state, id)
+    ?? { text: t("stage.follower.long"), short: t("stage.follower.short"), colour: "soft" };
 }
 
 /**
@@ -173,11 +201,13 @@ export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
 export function clientStatus(t, moment, id) {
   const isKafkaMode = moment.state.controllers.size > 0;
   const isProducer = moment.cast.producers.includes(id);
+  const isKilled = isKafkaMode && isProducer && moment.state.actors.get(id)?.up === false;
+  if (isKilled) return [strong(t("stage.status.killed"), "cut")];
   if (isProducer && moment.isExcerpt) return counts(t, moment, id);
   const lines = isProducer
     ? [losses(t, moment, id), ...isKafkaMode ? callbacks(t, moment, id) : [outcome(t, moment, id)]]
     : moment.state.members.has(id) ? membership(t, moment, id) : work(t, moment, id);
-  return lines.filter((each) => each !== null);
+  return [hindrance(t, moment.state, id), ...lines].filter((each) => each !== null);
 }
 
 /**

@@ -29,8 +29,12 @@ var (
 		why:   alreadyCutOff,
 	}
 	brokerConnected = obstacle{
-		holds: func(p press) bool { return !p.broker().Isolated },
+		holds: func(p press) bool { return !p.brokerToHeal().needsHealing() },
 		why:   narration.Message{"{0} is not cut off", "{0} ไม่ได้ถูกตัดสาย"},
+	}
+	brokerSlow = obstacle{
+		holds: func(p press) bool { return p.brokerToSlow().Slow },
+		why:   narration.Message{"that broker is already slow", "broker ตัวนั้นช้าอยู่แล้ว"},
 	}
 	controllerUp = obstacle{
 		holds: func(p press) bool { return !p.ControllerDown },
@@ -49,6 +53,25 @@ var (
 
 func (p press) isBlocked(button *control) bool {
 	return p.KafkaMode && button.obstacle != nil && button.obstacle.holds(p)
+}
+
+// brokerToSlow returns the chosen broker, or else a follower, because a leader does not fetch.
+func (p press) brokerToSlow() Broker {
+	return p.chosenOr(func(b Broker) bool { return b != p.Leader && b.Up })
+}
+
+// brokerToHeal returns the chosen broker, or else a slow one, or else the leader.
+func (p press) brokerToHeal() Broker {
+	return p.chosenOr(func(b Broker) bool { return b.Slow })
+}
+
+func (p press) chosenOr(qualifies func(Broker) bool) Broker {
+	broker, isChosen := p.chosen()
+	first := slices.IndexFunc(p.Brokers, qualifies)
+	if isChosen || first < 0 {
+		return broker
+	}
+	return p.Brokers[first]
 }
 
 // load keeps the topic and the keys of the producer's last load.

@@ -9,7 +9,6 @@
 package control
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -33,6 +32,7 @@ type State struct {
 
 	Consumers                        []Consumer // in the order in which they first started
 	Current                          Consumer
+	ConsumersLocked                  bool // the lesson forbids changing their lines
 	CanAddMember                     bool
 	SessionTimeoutMs, PollIntervalMs int64
 
@@ -50,12 +50,13 @@ type State struct {
 
 // Broker is the state of one broker.
 type Broker struct {
-	Name                 string
-	Up, Isolated, InSync bool
-	Stopping, CutOff     bool // in Kafka mode
+	Name                   string
+	Up, Isolated, InSync   bool
+	Stopping, CutOff, Slow bool // in Kafka mode
 }
 
-func (b Broker) isReachable() bool { return b.Up && !b.Isolated }
+func (b Broker) isReachable() bool  { return b.Up && !b.Isolated }
+func (b Broker) needsHealing() bool { return b.Isolated || b.Slow }
 
 // Script is what the controls need to know about the commands so far.
 type Script struct {
@@ -66,25 +67,31 @@ type Script struct {
 	loops    map[string]string // see Loop
 
 	lastProducer *syntax.Command
+	lastFailing  *syntax.Command            // the last consumer command with --fail-on
+	producers    map[string]*syntax.Command // the command that last started each producer
 	loads        map[string]*syntax.Command // the last that each producer has started
+	activeLoads  []activeLoad
 }
 
 // Read takes the script's next command.
 func (s *Script) Read(c *syntax.Command) {
 	if s.loops == nil {
 		s.loops, s.loads = map[string]string{}, map[string]*syntax.Command{}
+		s.producers = map[string]*syntax.Command{}
 	}
 	switch c.Name() {
 	case "send":
 		s.sends++
 	case "consumer":
 		s.loops[c.Get("NAME").Text] = loopWords(c)
+		if c.Has("--fail-on") {
+			s.lastFailing = c
+		}
 	case "producer":
 		s.lastProducer = c
+		s.producers[c.Get("NAME").Text] = c
 	case "load":
-		if c.Rate() > 0 {
-			s.loads[cmp.Or(c.Get("--from").Text, s.currentProducer().Get("NAME").Text)] = c
-		}
+		s.readLoad(c)
 	}
 	for _, record := range c.Batch {
 		key := string(record.Key)

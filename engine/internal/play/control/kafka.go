@@ -30,7 +30,7 @@ func clientSwitch(flag, firstClient, setting string, isOn func(*syntax.Command) 
 				continue
 			}
 			for _, name := range []string{setting, flag} {
-				line = syntax.Lines(line.Without(name))[0]
+				line = without(line, name)
 			}
 			lines[i].Text = line.With(setting+"="+strconv.FormatBool(on), "NAME")
 		}

@@ -3,47 +3,69 @@ package control
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
 )
 
-// Setting is a row of Kafka mode's settings panel. It is the producer's or the cluster's.
+// Scope says whose setting a row of the panel is.
+type Scope string
+
+// A change to the producer or the topic appends a line. A change to the consumers or the cluster
+// rewrites earlier lines.
+const (
+	OfProducer Scope = "producer"
+	OfConsumer Scope = "consumer"
+	OfTopic    Scope = "topic"
+	OfCluster  Scope = "cluster"
+)
+
+// Setting is a row of Kafka mode's settings panel.
 type Setting struct {
+	Scope      Scope
 	Name       string
 	choices    string
-	ofProducer func(meta.ProducerSettings) string
-	ofCluster  func(meta.Settings) string
+	value      func(InEffect) string
+	needsGroup bool // only a member of a group has the setting
 }
 
-// Panel lists the settings that a learner can change without typing.
-var Panel = []Setting{
-	{Name: "acks", choices: "0 1 all", ofProducer: Acks},
-	{Name: "enable.idempotence", choices: "true false",
-		ofProducer: func(s meta.ProducerSettings) string { return strconv.FormatBool(s.Idempotent) }},
-	{Name: "linger.ms", choices: "0 5 100 1000 5000",
-		ofProducer: func(s meta.ProducerSettings) string { return itoa(s.LingerMs) }},
-	{Name: "batch.size", choices: "0 200 1024 16384",
-		ofProducer: func(s meta.ProducerSettings) string { return itoa(s.BatchSize) }},
-	{Name: "retries", choices: "0 3 2147483647",
-		ofProducer: func(s meta.ProducerSettings) string { return itoa(s.Retries) }},
-	{Name: "request.timeout.ms", choices: "1000 3000 10000 30000",
-		ofProducer: func(s meta.ProducerSettings) string { return itoa(s.RequestTimeoutMs) }},
-	{Name: "delivery.timeout.ms", choices: "5000 15000 45000 120000",
-		ofProducer: func(s meta.ProducerSettings) string { return itoa(s.DeliveryTimeoutMs) }},
+// InEffect holds the settings at the end of a script.
+type InEffect struct {
+	Producer       meta.ProducerSettings
+	Consumer       *event.ConsumerStarted // nil if the script has no consumer
+	OnError        string
+	Topic, Cluster meta.Settings
+}
 
-	{Name: "replicas", choices: "1 2 3 4 5",
-		ofCluster: func(s meta.Settings) string { return itoa(s.Replicas) }},
-	{Name: "partitions", choices: "1 2 3 4 6 8 12",
-		ofCluster: func(s meta.Settings) string { return itoa(s.Partitions) }},
-	{Name: "min.insync.replicas", choices: "1 2 3 4 5",
-		ofCluster: func(s meta.Settings) string { return itoa(s.MinISR) }},
-	{Name: "unclean.leader.election.enable", choices: "true false",
-		ofCluster: func(s meta.Settings) string { return strconv.FormatBool(s.UncleanElection) }},
-	{Name: "eligible.leader.replicas.version", choices: "0 1",
-		ofCluster: func(s meta.Settings) string { return itoa(s.ELRVersion) }},
+// FindSetting returns a row of the panel. Without a scope, a name that both the topic and the
+// cluster have means the cluster's.
+func FindSetting(scope Scope, name string) (Setting, bool) {
+	for _, s := range slices.Backward(Panel) {
+		if s.Name == name && (s.Scope == scope || scope == "") {
+			return s, true
+		}
+	}
+	return Setting{}, false
+}
+
+// Control returns the name of the control that offers the setting.
+func (s Setting) Control() string {
+	if s.Scope == OfConsumer || s.Scope == OfTopic {
+		return string(s.Scope) + "-settings"
+	}
+	return "settings"
+}
+
+func offsetReset(s event.LoopSettings) string {
+	switch {
+	case s.NeverResets:
+		return "none"
+	case s.ResetToLatest:
+		return "latest"
+	}
+	return "earliest"
 }
 
 // Acks returns that setting as a script writes it.
@@ -54,21 +76,27 @@ func Acks(s meta.ProducerSettings) string {
 	return itoa(int64(s.Acks))
 }
 
-// IsFixed reports whether the setting is one of config, and so holds from the start.
-func (s Setting) IsFixed() bool { return s.ofCluster != nil }
+// IsFixed reports whether the setting holds from the start, so that a change replays the run.
+// A consumer's does, because restarting the consumers would itself repeat or skip records.
+func (s Setting) IsFixed() bool { return s.Scope == OfCluster || s.Scope == OfConsumer }
 
-// Value returns the one in effect.
-func (s Setting) Value(producer meta.ProducerSettings, cluster meta.Settings) string {
-	if s.IsFixed() {
-		return s.ofCluster(cluster)
+// Value returns the value in effect, or "" if the script has nothing that the setting applies to.
+func (s Setting) Value(e InEffect) string {
+	switch {
+	case s.Scope == OfConsumer && e.Consumer == nil:
+		return ""
+	case s.needsGroup && !e.Consumer.IsMember:
+		return ""
+	case s.Name == offsetsReplicas && e.Cluster.OffsetsReplicas == 0:
+		return ""
 	}
-	return s.ofProducer(producer)
+	return s.value(e)
 }
 
 // Choices returns the values to offer, among them the one in effect.
 func (s Setting) Choices(value string) []string {
 	all := strings.Fields(s.choices)
-	if !slices.Contains(all, value) { // so it is a number
+	if !slices.Contains(all, value) { // a number, or a list of assignors
 		all = append(all, value)
 		slices.SortFunc(all, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	}
@@ -78,12 +106,26 @@ func (s Setting) Choices(value string) []string {
 // Configure returns a script with another value of a fixed setting, and without its expect lines,
 // which were about the old one.
 func (s Setting) Configure(script, value string) string {
-	word, isSet := s.Name+"="+quote(value), false
 	lines := slices.DeleteFunc(syntax.Lines(script),
 		func(line syntax.Line) bool { return line.Name == "expect" })
+	switch {
+	case s.Name == "--on-error":
+		return setOnError(join(lines), value)
+	case s.Scope == OfConsumer:
+		return s.setOnConsumers(lines, value)
+	case s.Name == "replicas":
+		return setReplicas(lines, value)
+	}
+	return setConfig(lines, s.Name, value)
+}
+
+func setConfig(lines []syntax.Line, name, value string) string {
+	word := name + "=" + quote(value)
+	isSet := false
 	for i, line := range lines {
-		if line.Name == "config" && has(line, s.Name) {
-			lines[i].Text, isSet = line.Replacing(s.Name, word), true
+		if line.Name == "config" && has(line, name) {
+			lines[i].Text = line.Replacing(name, word)
+			isSet = true
 		}
 	}
 	if !isSet {
@@ -92,12 +134,62 @@ func (s Setting) Configure(script, value string) string {
 	return join(lines)
 }
 
+// setReplicas sets the number of brokers. If the groups' log has the usual number of replicas, that
+// number follows, because with too few brokers no group would find a coordinator.
+func setReplicas(lines []syntax.Line, value string) string {
+	const kafkaDefault = 3
+	before := Settings(lines)
+	script := setConfig(lines, "replicas", value)
+	if before.OffsetsReplicas != min(before.Replicas, kafkaDefault) {
+		return script
+	}
+	lines = syntax.Lines(script)
+	return setConfig(lines, offsetsReplicas, itoa(min(Settings(lines).Replicas, kafkaDefault)))
+}
+
+// setOnConsumers writes the setting on the line of every consumer that can have it.
+func (s Setting) setOnConsumers(lines []syntax.Line, value string) string {
+	if !slices.Contains(strings.Fields(s.choices), value) {
+		value = quote(value)
+	}
+	word := s.Name + "=" + value
+	for i, line := range lines {
+		if !startsConsumer(line) || s.needsGroup && !has(line, "--group") {
+			continue
+		}
+		if s.Name == "enable.auto.commit" { // these options could contradict it
+			line = without(line, "--auto-commit")
+			line = without(line, "--commit")
+		}
+		if has(line, s.Name) {
+			lines[i].Text = line.Replacing(s.Name, word)
+		} else {
+			lines[i].Text = withLastWords(line, word)
+		}
+	}
+	return join(lines)
+}
+
+// TopicLine returns the line that changes the setting of a topic.
+func (s Setting) TopicLine(topic, value string) string {
+	return "topic " + topic + " " + s.Name + "=" + quote(value)
+}
+
+// OnError returns what the consumers do with a bad record.
+func (s *Script) OnError() string {
+	if s.lastFailing == nil || !s.lastFailing.Has("--on-error") {
+		return "retry"
+	}
+	return s.lastFailing.Get("--on-error").Text
+}
+
 // ProducerLine returns the line that starts the current producer again with another value. It
 // leaves out one that Java would choose anyway, since Java treats a given default more strictly.
 func (s *Script) ProducerLine(setting Setting, value string) string {
 	rest := s.currentProducer().WithoutSetting(setting.Name)
 	line := strings.Join(rest.Echo, " ")
-	if implied, _ := rest.ProducerSettings(); setting.ofProducer(implied) == value {
+	implied, _ := rest.ProducerSettings()
+	if setting.value(InEffect{Producer: implied}) == value {
 		return line
 	}
 	return line + " " + setting.Name + "=" + quote(value)

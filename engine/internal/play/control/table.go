@@ -14,7 +14,7 @@ type control struct {
 	commands      string // a lesson must allow all of these, or the control cannot work
 	kafkaCommands string // replaces commands in Kafka mode, if it is set
 	serves        string // commands that the control helps to write, but does not depend on
-	isKafkaOnly   bool   // step mode rejects what the control writes
+	isKafkaOnly   bool   // step mode does not offer the control
 	isBasic       bool   // a lesson that lists its command, and no controls, gets this control
 	trace         trace  // what a script that uses the control contains, besides its commands
 
@@ -105,6 +105,7 @@ var fieldTable = []field{
 	{name: "producer"},
 	{name: "topic", initial: event.FirstTopic},
 	{name: "rate", initial: "3", choices: "0|1|2|3|4|5|6|7|8|9|10"},
+	{name: "reset-to", initial: "earliest", choices: "earliest|latest"},
 }
 
 // find returns the control with a name, or nil.

@@ -42,7 +42,9 @@ func busyStates() []State {
 
 	committed := plain
 	committed.Current.ReadCommitted = true
-	return []State{plain, committed}
+	ended := plain
+	ended.Consumers = []Consumer{{Name: "2", Group: "g2", Closed: true}}
+	return []State{plain, committed, ended}
 }
 
 func TestAButtonsRowListsTheFieldsThatChangeItsLine(t *testing.T) {

@@ -1,7 +1,7 @@
 package control
 
-// kafkaButtons write what only Kafka mode accepts. They need no can function, because in that
-// mode the engine is always asked whether a line can run.
+// kafkaButtons work only in Kafka mode. Most need no can function, because in that mode the engine
+// is always asked whether a line can run.
 var kafkaButtons = []control{
 	{
 		name:        "stop",
@@ -83,9 +83,105 @@ var kafkaButtons = []control{
 		line:        press.rate,
 		obstacle:    &noConsumer,
 	},
+	{
+		name:        "slow",
+		commands:    "slow",
+		isKafkaOnly: true,
+		icon:        "clock",
+		places:      onCluster,
+		actor:       "broker",
+		isBasic:     true,
+		can:         press.isCluster,
+		line:        func(p press) string { return "slow " + p.brokerToSlow().Name + " 5s" },
+		obstacle:    &brokerSlow,
+	},
+	{
+		name:        "kill-producer",
+		commands:    "kill",
+		isKafkaOnly: true,
+		icon:        "kill",
+		places:      onCluster,
+		actor:       "producer",
+		can:         func(p press) bool { return p.producer().Name != "" },
+		line:        func(p press) string { return "kill " + p.producer().Name },
+		obstacle:    &producerNameTaken,
+	},
+	{
+		name:        "start-producer",
+		commands:    "producer",
+		isKafkaOnly: true,
+		icon:        "restart",
+		places:      onCluster,
+		actor:       "producer",
+		can:         func(p press) bool { return p.producer().Killed },
+		line:        press.startProducer,
+	},
+	{
+		name:        SendBad,
+		commands:    "send",
+		isKafkaOnly: true,
+		icon:        "error",
+		places:      onCluster,
+		actor:       "producer",
+		line:        press.sendBad,
+		obstacle:    &noConsumerCanFail,
+	},
+	{
+		name:        "kill-consumer",
+		commands:    "kill",
+		isKafkaOnly: true,
+		icon:        "kill",
+		places:      onCluster,
+		actor:       "member",
+		can:         func(p press) bool { return p.consumer().Name != "" },
+		line:        naming("kill"),
+		obstacle:    &consumerNameTaken,
+	},
+	{
+		name:        "start-consumer",
+		commands:    "consumer",
+		isKafkaOnly: true,
+		icon:        "restart",
+		places:      onCluster,
+		actor:       "member",
+		can:         func(p press) bool { return p.consumer().Closed },
+		line:        press.restartConsumer,
+	},
+	{
+		name:        "stop-group",
+		commands:    "leave",
+		isKafkaOnly: true,
+		icon:        "stop",
+		places:      onCluster,
+		actor:       "member",
+		can:         func(p press) bool { return p.stopGroup() != "" },
+		line:        press.stopGroup,
+	},
+	{
+		name:        "start-group",
+		commands:    "consumer",
+		isKafkaOnly: true,
+		icon:        "restart",
+		places:      onCluster,
+		actor:       "member",
+		can:         func(p press) bool { return p.startGroup() != "" },
+		line:        press.startGroup,
+	},
+	{
+		name:        "reset-offsets",
+		commands:    "reset",
+		isKafkaOnly: true,
+		icon:        "undo",
+		places:      onCluster,
+		actor:       "member",
+		isBasic:     true,
+		fields:      "reset-to",
+		can:         func(p press) bool { return p.consumer().Name != "" },
+		line:        press.resetOffsets,
+	},
 }
 
-// panels are the Run button and the settings panel. Package playground makes their edits.
+// panels are the Run button and the settings panel's parts. Package playground makes their edits.
 var panels = []control{
 	{
 		name:        "run",
@@ -96,6 +192,18 @@ var panels = []control{
 	{
 		name:        "settings",
 		serves:      "config producer",
+		isKafkaOnly: true,
+		places:      onCluster,
+	},
+	{
+		name:        "consumer-settings",
+		serves:      "consumer",
+		isKafkaOnly: true,
+		places:      onCluster,
+	},
+	{
+		name:        "topic-settings",
+		serves:      "topic",
 		isKafkaOnly: true,
 		places:      onCluster,
 	},

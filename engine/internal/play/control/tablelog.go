@@ -164,8 +164,8 @@ var brokerButtons = []control{
 		icon:     "heal",
 		places:   onStage | onCluster,
 		actor:    "broker",
-		can:      func(p press) bool { return p.broker().Isolated },
-		line:     func(p press) string { return "heal " + p.broker().Name },
+		can:      func(p press) bool { return p.brokerToHeal().needsHealing() },
+		line:     func(p press) string { return "heal " + p.brokerToHeal().Name },
 		obstacle: &brokerConnected,
 	},
 	{

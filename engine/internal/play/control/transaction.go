@@ -13,8 +13,9 @@ const firstTill = "till"
 
 // Producer is the state of one producer. Its names are written as in a script.
 type Producer struct {
-	Name string
-	ID   string // its transactional id, or ""
+	Name   string
+	ID     string // its transactional id, or ""
+	Killed bool
 }
 
 // Topic is a topic, with the log start offset of each partition.
@@ -90,7 +91,7 @@ func (p press) startTransactional() string {
 		return p.producer().start()
 	}
 	name := p.freeName(firstTill)
-	return Producer{name, name}.start()
+	return Producer{Name: name, ID: name}.start()
 }
 
 // startRival starts another producer with the transactional id of the chosen one.
@@ -99,7 +100,7 @@ func (p press) startRival() string {
 	if !isBare(chosen.Name) {
 		chosen.Name = firstTill
 	}
-	return Producer{p.freeName(chosen.Name), chosen.ID}.start()
+	return Producer{Name: p.freeName(chosen.Name), ID: chosen.ID}.start()
 }
 
 func (p press) freeName(name string) string {

@@ -29,6 +29,7 @@ func randomEdit(r *rand.Rand) string {
 		return pick("acks=0 acks=1 acks=all retries=0 linger.ms=1000 request.timeout.ms=1000")
 	}
 	return pick("crash-controller restart-controller elect-preferred elect-unclean add-member "+
+		"slow kill-producer start-producer kill-consumer start-group send-bad reset-offsets "+
 		"leave freeze thaw send drop-ack fetch-wait wait") + " duration=2s min-bytes=500"
 }
 

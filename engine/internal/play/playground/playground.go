@@ -63,6 +63,7 @@ func New() func(script []byte, request map[string]string) (json []byte, s *run.S
 			if p.script, refusal = p.rules.Edit(p.script, request); refusal != "" {
 				return refuse(refusal), p.Session
 			}
+			p.prepareBadRecord()
 		}
 		isPress := slices.Contains([]string{"button", "flip", "run", "setting"}, edit)
 		isKept := isPress && last != nil && last.script == p.script && last.Options() == p.Options()
@@ -95,7 +96,7 @@ func (p *playground) apply(edit string) (refusal []byte) {
 	case "button", "flip":
 		why = p.press(edit)
 	case "setting":
-		why = p.setProducer()
+		why = p.appendSetting()
 	case "run":
 		why, isLimit = p.tick()
 	}

@@ -30,25 +30,33 @@ var (
 
 // setting returns the one that the request changes, if any.
 func (p *playground) setting() (s control.Setting, ok bool) {
-	for _, s := range control.Panel {
-		if p.request["edit"] == "setting" && s.Name == p.request["name"] {
-			return s, true
-		}
+	if p.request["edit"] != "setting" {
+		return s, false
 	}
-	return s, false
+	return control.FindSetting(control.Scope(p.request["scope"]), p.request["name"])
 }
 
-// setProducer starts the producer again with the request's setting, or else returns why it cannot.
-func (p *playground) setProducer() (refusal string) {
+// appendSetting appends the line that changes a setting of the producer or the topic, or else
+// returns why it cannot.
+func (p *playground) appendSetting() (refusal string) {
 	setting, ok := p.setting()
 	if !ok {
 		return p.words.Format(errNoSetting, strconv.Quote(p.request["name"]))
 	} else if refusal := p.whyNotLive(); refusal != "" {
 		return refusal
 	}
-	line := p.state.ProducerLine(setting, p.request["value"])
+	started := p.Started()
+	var line string
+	if setting.Scope == control.OfTopic {
+		line = setting.TopicLine(panelTopic(started.Model()).Name, p.request["value"])
+	} else {
+		line = p.state.ProducerLine(setting, p.request["value"])
+	}
 	if _, err := p.Parser.Fork().Line(line); err != nil {
 		return err.Message // without the line, since the panel shows it beside the setting
+	}
+	if why := started.WhyNot(line); why != "" {
+		return p.rules.NotNow(why)
 	}
 	return p.write(line)
 }
@@ -78,31 +86,89 @@ func (p *playground) configure(s control.Setting) (refusal string) {
 
 // isLocked reports whether the lesson's setup or its commands rule out a change.
 func (p *playground) isLocked(s control.Setting, value string) bool {
-	if !s.IsFixed() {
-		return p.rules.Refusal("producer") != ""
+	switch s.Scope {
+	case control.OfProducer, control.OfTopic:
+		return p.rules.Refusal(string(s.Scope)) != ""
+	case control.OfConsumer:
+		return p.areConsumersLocked()
 	}
 	starts := func(line syntax.Line) bool { return !line.IsBlank && line.Name != "config" }
 	return slices.ContainsFunc(p.lines[:p.rules.SetupLines], starts) ||
 		p.rules.Refusal(s.Configure("", value)) != ""
 }
 
+// areConsumersLocked reports whether the lesson forbids changing the lines that start consumers.
+func (p *playground) areConsumersLocked() bool {
+	isConsumer := func(line syntax.Line) bool { return line.Name == "consumer" }
+	return slices.ContainsFunc(syntax.Lines(p.rules.Setup()), isConsumer) ||
+		p.rules.Refusal("consumer") != ""
+}
+
+// prepareBadRecord makes the consumers fail on the bad record, if the request sends one.
+func (p *playground) prepareBadRecord() {
+	if p.request["name"] != control.SendBad || p.areConsumersLocked() {
+		return
+	}
+	own, _ := p.rules.Own(p.script)
+	p.script = p.rules.Setup() + control.WithFailingConsumers(own)
+}
+
+// panelTopic returns the topic that the panel changes: the first that has had a record, or else the
+// default topic.
+func panelTopic(m *model.Model) *model.Topic {
+	for _, partition := range m.Partitions {
+		if partition.Leader.Bounds().End > 0 {
+			return partition.Topic
+		}
+	}
+	return m.Topics[0]
+}
+
+// inEffect returns the values that the panel shows. The consumer's are those of the newest member,
+// or of the first consumer if there is no member.
+func (p *playground) inEffect(m *model.Model) control.InEffect {
+	e := control.InEffect{
+		Producer: p.state.ProducerSettings(),
+		OnError:  p.state.OnError(),
+		Topic:    panelTopic(m).Settings,
+		Cluster:  m.Settings,
+	}
+	for _, c := range m.Consumers {
+		if c.IsMember || e.Consumer == nil {
+			e.Consumer = &c.ConsumerStarted
+		}
+	}
+	return e
+}
+
 func (p *playground) settingsJSON(m *model.Model) jsonenc.Object {
 	var all jsonenc.List
-	producer := p.state.ProducerSettings()
+	inEffect := p.inEffect(m)
+	producer := inEffect.Producer
 	for _, s := range control.Panel {
-		value, scope, offBy := s.Value(producer, m.Settings), "producer", ""
-		if s.IsFixed() {
-			scope = "cluster"
-		} else if s.Name == "enable.idempotence" {
+		value := s.Value(inEffect)
+		if value == "" {
+			continue
+		}
+		offBy := ""
+		if s.Name == "enable.idempotence" {
 			offBy = producer.IdempotenceOffBy
 		}
-		all = append(all, jsonenc.Object{"name", s.Name, "scope", scope, "value", value,
-			"choices", s.Choices(value), "isLocked", p.isLocked(s, value), "offBy", offBy})
+		all = append(all, jsonenc.Object{
+			"name", s.Name,
+			"scope", string(s.Scope),
+			"control", s.Control(),
+			"value", value,
+			"choices", s.Choices(value),
+			"isLocked", p.isLocked(s, value),
+			"offBy", offBy,
+		})
 	}
+	topic := panelTopic(m)
 	text := summaryOfOne
 	if m.IsReplicated() {
 		text = summary
 	}
-	return jsonenc.Object{"settings", all, "summary",
-		p.words.Format(text, control.Acks(producer), len(m.Brokers), m.Partitions[0].MinISR())}
+	return jsonenc.Object{"settings", all, "topic", topic.Name, "summary",
+		p.words.Format(text, control.Acks(producer), len(m.Brokers), topic.Partitions[0].MinISR())}
 }

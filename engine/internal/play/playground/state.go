@@ -22,6 +22,7 @@ func (p *playground) readState(s *run.Session) {
 	for _, n := range m.Brokers {
 		b := control.Broker{Name: n.Name, Up: n.Up, Isolated: n.Isolated,
 			InSync: leader.Partition.ISR.Has(n.ID), Stopping: n.Stopping, CutOff: n.CutOff}
+		b.Slow = n.IsSlow()
 		if state.Brokers = append(state.Brokers, b); n == leader.Broker {
 			state.Leader = b
 		}
@@ -41,6 +42,7 @@ func (p *playground) readState(s *run.Session) {
 			state.Current = p.controlState(c)
 		}
 	}
+	state.ConsumersLocked = state.KafkaMode && p.areConsumersLocked()
 	state.WhyNot = memoize(s.WhyNot)
 	state.CanAddMember = s.WhyNot(state.NextMember()) == ""
 	p.readSenders(m)
@@ -62,7 +64,10 @@ func (p *playground) readSenders(m *model.Model) {
 	state := &p.state
 	state.Producers, state.Sender, state.Topics = nil, control.Producer{}, nil
 	for _, each := range m.Producers {
-		one := control.Producer{Name: each.Name, ID: each.TransactionalID}
+		if each.SendsDeadLetters { // it is a part of its consumer
+			continue
+		}
+		one := control.Producer{Name: each.Name, ID: each.TransactionalID, Killed: each.Killed}
 		if state.Producers = append(state.Producers, one); each == m.Producer("") {
 			state.Sender = one
 		}
@@ -108,7 +113,7 @@ func (p *playground) stateJSON(s *run.Session) jsonenc.Object {
 	var brokers, consumers, producers, topics, batches jsonenc.List
 	for _, n := range m.Brokers {
 		brokers = append(brokers, jsonenc.Object{"name", n.Name, "actor", brokerID(n.Name),
-			"up", n.Up, "isolated", n.Isolated,
+			"up", n.Up, "isolated", n.Isolated, "isSlow", n.IsSlow(),
 			"ready", p.ready(control.Fields{"broker": n.Name})})
 	}
 	for _, c := range p.state.Consumers {

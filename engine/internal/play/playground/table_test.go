@@ -25,10 +25,15 @@ var setups = []string{
 	"producer p --transactional\ntxn begin\nsend a\nconsumer k\npoll\nsend b --delay\n",
 	"config mode=kafka\nconsumer k\n",
 	"config mode=kafka\ncrash controller\n",
+	"config mode=kafka replicas=2\nproducer p\nconsumer k --group g --fail-on x\n",
+	"config mode=kafka\nproducer p acks=1\nconsumer k --rate 1/s\nkill p\nkill k\n",
 }
 
 // withoutControl are the commands that no row of the table writes. The byte view writes flip.
 var withoutControl = []string{"flip", "fault", "show", "expect"}
+
+// plainLines are the buttons for Kafka mode's applications whose lines step mode accepts too.
+var plainLines = []string{"send-bad", "stop-group", "start-producer"}
 
 type row struct {
 	Kind                            string
@@ -118,7 +123,8 @@ func TestEachControlWritesWhatItsRowSays(t *testing.T) {
 			}
 			edit := table.checkCommands(t, name, c.IsKafkaOnly, c.Commands)
 			lines := written(t, edit, c.Commands)
-			if c.Kind == "button" && c.IsKafkaOnly && control.OutlineOf(lines).Mode == "step" {
+			needsKafkaLine := c.Kind == "button" && c.IsKafkaOnly && !slices.Contains(plainLines, name)
+			if needsKafkaLine && control.OutlineOf(lines).Mode == "step" {
 				t.Errorf("step mode accepts %q: remove isKafkaOnly from the row of %s", lines, name)
 			}
 			// The waits for a timeout count as used only beside a group or a transaction.

@@ -27,7 +27,9 @@ const LOOKS = {
   "fence-broker": [NOTE, "fenced"], "start": [NOTE, "restart"], "heal": [NOTE, "heal"],
   "controller-up": [NOTE, "restart"], "load": [NOTE, "producer"], "rate": [NOTE, "consumer"],
   "elect": [CHANGE, "elect"], "offline": [HARM, "error"], "group": [NOTE, "consumer"],
-  "lost": [HARM, "cross"], "skip": [HARM, "cross"],
+  "lost": [HARM, "cross"], "skip": [HARM, "cross"], "expire-offsets": [HARM, "clock"],
+  "slow": [FAULT, "clock"], "poison": [FAULT, "error"], "coordinator": [CHANGE, "coordinator"],
+  "topic-setting": [CHANGE, "tools"], "reset-offsets": [CHANGE, "undo"],
 };
 
 export const widthOf = (/** @type {Flag} */ { text }) => text ? measure(text) + 27 : HEIGHT;

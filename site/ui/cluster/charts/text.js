@@ -13,7 +13,7 @@ import { isWaiting, rateText } from "./plots.js";
 
 /** What each total is about, in the order in which they show. */
 const SUBJECTS = {
-  sent: "sends", acknowledged: "sends", waiting: "sends", failed: "sends",
+  sent: "sends", acknowledged: "sends", waiting: "sends", failed: "sends", abandoned: "sends",
   lost: "log", duplicated: "log",
   skipped: "consumers", processedTwice: "consumers",
 };
@@ -21,10 +21,12 @@ const TOTALS = /** @type {(keyof typeof SUBJECTS)[]} */ (Object.keys(SUBJECTS));
 const NONE = "–";
 
 /**
- * Returns the totals to show. Those about consumers are null until the run has one.
+ * Returns the totals to show. Those about consumers are null until the run has one. Only a killed
+ * producer abandons records, so that total is hidden while it is 0.
  * @param {StoryTables["totals"] | undefined} totals
  */
-export const totalNames = (totals) => TOTALS.filter((name) => totals?.[name] !== null);
+export const totalNames = (totals) =>
+  TOTALS.filter((name) => name === "abandoned" ? totals?.abandoned : totals?.[name] !== null);
 
 /** @type {(t: Translate, chart: Chart, column?: Column) => [value: string, note: string]} */
 export function readingOf(t, chart, column) {

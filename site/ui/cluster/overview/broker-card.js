@@ -4,14 +4,14 @@ import { h } from "../../dom.js";
 import { around, middleOf, rightOf } from "../../stage/geometry.js";
 import { DASHED, glyph, label, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
-import { troubleOf } from "./words.js";
+import { brokerWords, troubleOf } from "./words.js";
 
 /** @import { Child } from "../../dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Scene } from "./overview.js" */
 
 const GLYPHS = { "": "broker", "off": "power", "killed": "kill", "stopped": "stop",
-  "stopping": "wait", "isolated": "isolate", "cut-off": "isolate" };
+  "stopping": "wait", "isolated": "isolate", "cut-off": "isolate", "slow": "clock" };
 /** From this width the header has a large glyph beside its two lines. */
 const ROOMY_FROM = 136;
 /** From this width a button has room for a word. */
@@ -29,6 +29,13 @@ function buttonView(box, mark, word) {
     label(word, box.x + 5, y, { colour: "indigo", anchor: "start", max: box.w - 10 - markWidth }),
     mark && glyph(mark, rightOf(box) - BUTTON_HEIGHT / 2, y, 12, "indigo")];
 }
+
+/**
+ * Draws the arrow in the corner of a client's menu button.
+ * @param {Box} menu
+ */
+export const arrowView = (menu) =>
+  buttonView(around([rightOf(menu) - 13, menu.y + 16], BUTTON_HEIGHT, BUTTON_HEIGHT), "down", "");
 
 /**
  * Returns the glyph and the word on a header's button. A lesson's is quiet, without a word.
@@ -70,8 +77,7 @@ export function brokerView(scene, id, card) {
   const nameRight = isFolded && !isButtonBelow ? button.x - 3 : right;
 
   const name = cast.nameOf(id);
-  const statusForms = [t(`cluster.overview.status.${trouble}`),
-    t(`cluster.overview.status.${trouble}.short`)].filter(Boolean);
+  const statusForms = brokerWords(scene, id);
   const hasSmallGlyph = trouble !== "" && !isRoomy && card.w >= WORD_FROM;
   const statusX = hasSmallGlyph ? left + 17 : left;
   const namesNumbers = isRoomy && !isLesson && !isFolded && !trouble;

@@ -1,11 +1,13 @@
 // The middle of the overview: the controller, a column for each broker, a row for each partition.
 
 import { h } from "../../dom.js";
+import { coordinatorOf } from "../../stage/conditions.js";
 import { elbow, middleOf, rightOf } from "../../stage/geometry.js";
 import {
   WORDS_FROM, fencedTag, partitionBadge, partitionTag, partitionTint, replicaTile, roleGlyph,
 } from "../../stage/replica.js";
 import { DASHED, glyph, label, line, rect } from "../../stage/shapes.js";
+import { coordinatorTag } from "../../stage/status.js";
 import { measure } from "../../stage/text.js";
 import { brokerView } from "./broker-card.js";
 import { standingOf } from "./words.js";
@@ -54,9 +56,19 @@ function controllerView({ t, cast, state, layout }, box) {
 }
 
 /** @param {Scene} scene */
+function coordinatorView({ t, state, layout }) {
+  const id = coordinatorOf(state) ?? "";
+  const card = layout.cards.get(id);
+  // A fenced broker is about to lose the role, and has another tag in this place.
+  if (!card || state.actors.get(id)?.fenced) return null;
+  return coordinatorTag(t, [card.x + card.w / 2, card.y - 4], card.w);
+}
+
+/** @param {Scene} scene */
 export const brokersView = (scene) => h("g", null,
   [...scene.layout.cards].map(([id, card]) => brokerView(scene, id, card)),
-  scene.layout.controller && controllerView(scene, scene.layout.controller));
+  scene.layout.controller && controllerView(scene, scene.layout.controller),
+  coordinatorView(scene));
 
 /**
  * Names the glyphs that have no word in their tiles, or else says what a press does.

@@ -6,6 +6,8 @@ import { formsOf } from "../../stage/replica.js";
 import { DASHED, arrow, glyph, label, line, rect } from "../../stage/shapes.js";
 import { SQUEEZE, measure } from "../../stage/text.js";
 import { assignmentLine } from "../../stage/wires.js";
+import { arrowView } from "./broker-card.js";
+import { ARROW_WIDTH } from "./layout.js";
 import { portraitWire } from "./portraits.js";
 import { COUNTS, memberWords, rateText } from "./words.js";
 
@@ -22,11 +24,12 @@ const SOFT = /** @type {const} */ ({ colour: "soft", anchor: "start" });
 /**
  * Draws a client's glyph at the left of a box, as large as its name leaves room for, and returns
  * the rest of the box.
- * @type {(scene: Scene, id: string, box: Box) => { mark: Child, x: number, w: number }}
+ * @type {(scene: Scene, id: string, box: Box, besideName?: number) =>
+ *   { mark: Child, x: number, w: number }}
  */
-function portraitOf({ cast, icons }, id, box) {
+function portraitOf({ cast, icons }, id, box, besideName = 0) {
   const needed = Math.max(cast.producers.includes(id) ? 60 : 112,
-    measure(cast.nameOf(id), 15, 700) / SQUEEZE + 6);
+    measure(cast.nameOf(id), 15, 700) / SQUEEZE + 6 + besideName);
   const size = box.h >= 46 && box.w - 40 >= needed ? 40 : Math.min(box.h - 2, 26);
   if (box.w - size < needed || box.h < 20) return { ...box, mark: null };
   const [x, y] = [box.x + size / 2, middleOf(box)];
@@ -97,23 +100,32 @@ function errorView(t, { blocked, full, lastError }, box) {
 }
 
 /** @type {(scene: Scene, id: string, seat: ProducerSeat) => Child} */
-export function producerView(scene, id, { box, head, slider, counts, error }) {
+export function producerView(scene, id, { box, head, slider, counts, error, menu }) {
   const { t, state, layout } = scene;
   const sender = state.senders.get(id);
-  const { mark, x, w } = portraitOf(scene, id, head);
+  const isKilled = layout.isKafka && state.actors.get(id)?.up === false;
+  const arrowWidth = menu ? ARROW_WIDTH : 0;
+  const { mark, x, w } = portraitOf(scene, id, head, arrowWidth);
+  const nameWidth = w - arrowWidth;
   const y = middleOf(head);
-  const notes = !sender ? [] : sender.rate > 0 && !slider ? [rateText(t, sender.rate)]
-    : head.h < 34 ? [`acks=${sender.acks}`] : [];
-  const role = t("stage.role.producer");
-  const named = Math.min(measure(scene.cast.nameOf(id), 14, 700), w) + 6;
-  const lines = head.h > 50 ? brokenName(scene.cast.nameOf(id), w) : undefined;
+  const isOneLine = head.h < 34;
+
+  let note = isOneLine ? "" : t("stage.role.producer");
+  if (isKilled) note = t("stage.status.killed");
+  else if (sender && sender.rate > 0 && !slider) note = rateText(t, sender.rate);
+  else if (sender && isOneLine) note = `acks=${sender.acks}`;
+  const noteStyle = isKilled ? { ...SOFT, colour: "cut", weight: 700 } : SOFT;
+
+  const named = Math.min(measure(scene.cast.nameOf(id), 14, 700), nameWidth) + 6;
+  const lines = head.h > 50 ? brokenName(scene.cast.nameOf(id), nameWidth) : undefined;
   const name = lines?.map((text, i) =>
-    label(text, x, y - 16 + i * 14, { weight: 700, anchor: "start", max: w }));
-  return h("g", { "data-actor": id }, rect(box, 10, "sheet", "hair"), mark,
-    head.h < 34 ? [nameView(scene, id, [x, y], w, 14),
-      label([...notes, ""], x + named, y, { ...SOFT, max: w - named })]
-      : [name ?? nameView(scene, id, [x, y - 8], w, 15),
-        label(notes[0] ?? role, x, y + (name ? 14 : 9), { ...SOFT, max: w })],
+    label(text, x, y - 16 + i * 14, { weight: 700, anchor: "start", max: nameWidth }));
+  const card = isKilled ? rect(box, 10, "floor", "cut", DASHED) : rect(box, 10, "sheet", "hair");
+  return h("g", { "data-actor": id }, card, mark, menu && arrowView(menu),
+    isOneLine ? [nameView(scene, id, [x, y], nameWidth, 14),
+      label([note, ""], x + named, y, { ...noteStyle, max: nameWidth - named })]
+      : [name ?? nameView(scene, id, [x, y - 8], nameWidth, 15),
+        label(note, x, y + (name ? 14 : 9), { ...noteStyle, max: w })],
     layout.isKafka && countsView(t, sender, counts), sender && errorView(t, sender, error));
 }
 
@@ -145,18 +157,20 @@ function memberView(scene, id, box) {
 }
 
 /** @type {(scene: Scene, seat: GroupSeat) => Child} */
-export function groupView(scene, { name, box, list, hasTitle }) {
+export function groupView(scene, { name, box, list, hasTitle, menu }) {
   const { t, cast, state, lists } = scene;
   const { seats = new Map(), more } = lists.get(name) ?? {};
   const { state: phase = "Stable", lag } = state.groups.get(name) ?? {};
   const note = phase === "Stable" || phase === "Empty" ? "" : t(`stage.group.${phase}`);
-  const room = list.w - (note ? measure(note, 12, 400) + 6 : 0);
+  const right = rightOf(list) - (menu ? ARROW_WIDTH : 0);
+  const room = right - list.x - (note ? measure(note, 12, 400) + 6 : 0);
   const y = (box.y + list.y) / 2 + 2;
   return h("g", { "data-group": name || "none" }, rect(box, 10, "none", "line", DASHED),
     hasTitle && label(name ? [t("stage.group", { name }), cast.fit(name, room, 13)]
       : t("cluster.overview.consumers"), list.x, y,
     { size: 13, weight: 700, anchor: "start", max: room }),
-    hasTitle && label(note, rightOf(list), y, { colour: "indigo", anchor: "end" }),
+    hasTitle && label(note, right, y, { colour: "indigo", anchor: "end" }),
+    menu && arrowView(menu),
     [...seats].map(([id, seat]) => memberView(scene, id, seat)),
     seats.size === 0 && lag !== undefined
       && label(`${t("stage.group.Empty")} · ${t("stage.lag", { n: Number(lag) })}`, list.x,

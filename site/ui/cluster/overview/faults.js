@@ -2,6 +2,7 @@
 
 import { button } from "../../controls.js";
 import { h } from "../../dom.js";
+import { controlOf } from "../../playground/control-table.js";
 import { at } from "../../stage/canvas.js";
 import { clamp } from "../../stage/geometry.js";
 import { icon } from "../../stage/shapes.js";
@@ -12,23 +13,33 @@ import { troubleOf } from "./words.js";
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Controls, Scene } from "./overview.js" */
 
-/** @typedef {{ name: string, disabled: boolean, press(): void }} Choice */
+/** @typedef {{ name: string, subject?: string, disabled: boolean, press(): void }} Choice */
+/**
+ * @typedef {object} MenuSpec
+ * @property {string} id
+ * @property {Box} box of its button
+ * @property {Choice[]} choices
+ * @property {string} [subject] ends the name of each choice that has no subject of its own
+ * @property {string} [title] with a title, the button lies over the picture, which draws it
+ * @property {boolean} [isRemedy] for a broker that is down: it takes one press, and has no menu
+ */
 /** @typedef {{ open: string, set(id: string): void }} Menus which one is open */
 
 const OF_BROKER =
-  ["stop", "kill", "crash", "restart", "isolate", "isolate-controller", "heal", "elect"];
+  ["stop", "kill", "crash", "restart", "isolate", "isolate-controller", "slow", "heal", "elect"];
 export const OF_CONTROLLER = ["crash-controller", "restart-controller", "elect-preferred"];
-/** @type {Record<string, string>} */
-const ICONS = { "stop": "stop", "kill": "kill", "crash": "power", "restart": "restart",
-  "plug": "restart", "isolate": "isolate", "isolate-controller": "fenced", "heal": "heal",
-  "elect": "elect", "crash-controller": "power", "restart-controller": "restart",
-  "elect-preferred": "elect" };
+/** @type {Record<string, string>} the icons that are not those in the table of controls */
+const ICONS = { "plug": "restart", "isolate-controller": "fenced", "consumer-settings": "tools" };
 /** @type {Record<string, string>} what has brought a broker down */
 const CAUSES = { stopped: "stop", killed: "kill", off: "crash" };
 const ITEM_WIDTH = 224;
+/** A menu covers the rest of a button that is taller than this, such as a group's. */
+const MAX_DROP = 60;
+
+const iconOf = (/** @type {Choice} */ { name }) => icon(ICONS[name] ?? controlOf(name).icon);
 
 /** @type {(controls: Controls, names: string[], fields?: Record<string, string>) => Choice[]} */
-const offered = (controls, names, fields = {}) => names.flatMap((name) => {
+export const offered = (controls, names, fields = {}) => names.flatMap((name) => {
   const control = controls.get(name, fields);
   return control ? { name, disabled: control.disabled, press: () => control.press() } : [];
 });
@@ -43,10 +54,11 @@ const offered = (controls, names, fields = {}) => names.flatMap((name) => {
 export function slotsOf(controls, broker, { trouble = "", isolated, isAlone }) {
   const get = (/** @type {string[]} */ ...names) => offered(controls, names, { broker });
   const [power, restart, heal] = [get("stop", "kill", "crash"), get("restart"), get("heal")];
-  const cuts = get("isolate", "isolate-controller");
-  const link = isolated && heal.length > 0 || cuts.length === 0 ? heal : cuts;
+  const cuts = get("isolate", "isolate-controller", "slow");
+  const needsHealing = isolated || trouble === "slow";
+  const link = needsHealing && heal.length > 0 || cuts.length === 0 ? heal : cuts;
   const slots = [...power.length > 0 ? power.map((each) => [each]) : [restart],
-    ...isAlone && !isolated ? [] : [link, get("elect")]].filter(({ length }) => length > 0);
+    ...isAlone && !needsHealing ? [] : [link, get("elect")]].filter(({ length }) => length > 0);
   if (!CAUSES[trouble] || !restart[0]) return slots;
   const place = Math.max(0, power.findIndex(({ name }) => name === CAUSES[trouble]));
   const remedy = { ...restart[0], name: trouble === "off" ? "plug" : "restart" };
@@ -58,7 +70,7 @@ export function slotsOf(controls, broker, { trouble = "", isolated, isAlone }) {
  * @type {(layout: Scene["layout"], opener: Box, count: number) => Box}
  */
 function menuBox({ width, height }, opener, count) {
-  const below = opener.y + opener.h;
+  const below = opener.y + Math.min(opener.h, MAX_DROP);
   const columns = count * TARGET + 4 > Math.max(height - below, opener.y) && count > 1 ? 2 : 1;
   const w = Math.min(columns * ITEM_WIDTH, width - 8);
   const tall = Math.min(Math.ceil(count / columns) * TARGET + 2, height - 4);
@@ -71,17 +83,20 @@ function menuBox({ width, height }, opener, count) {
  * Draws a button that opens its choices, or that is the only one.
  * @param {Scene} scene
  * @param {Menus} menus
- * @param {{ id: string, box: Box, choices: Choice[], subject: string, title?: string,
- *   isRemedy?: boolean }} spec with a title it lies over a header in the picture, which draws it.
- *   The remedy for a broker that is down takes one press, and has no menu
+ * @param {MenuSpec} spec
  */
-function faultButton({ t, layout }, menus, { id, box, choices, subject, title, isRemedy }) {
+export function faultButton({ t, layout }, menus, spec) {
+  const { id, box, choices, subject = "", title, isRemedy } = spec;
   const [first] = choices;
   if (!first) return null;
   const wordOf = (/** @type {Choice} */ { name }) => t(`cluster.overview.do.${name}`);
-  const nameOf = (/** @type {Choice} */ choice) => `${wordOf(choice)} ${subject}`.trim();
+  const nameOf = (/** @type {Choice} */ choice) =>
+    `${wordOf(choice)} ${choice.subject ?? subject}`.trim();
   const isHeading = Boolean(title) && !isRemedy;
-  const name = isHeading ? title : nameOf(first);
+  // "Isolate" would not lead a reader to a slow follower.
+  const isMixed = choices.slice(1).some((choice) => choice.name === "slow");
+  const ownName = isMixed ? t("cluster.overview.more-faults", { name: subject }) : nameOf(first);
+  const name = isHeading ? title : ownName;
   const isMenu = isHeading || choices.length > 1;
   const isOpen = isMenu && menus.open === id;
   const onblur = (/** @type {any} */ { target, relatedTarget: next }) => {
@@ -89,7 +104,7 @@ function faultButton({ t, layout }, menus, { id, box, choices, subject, title, i
   };
   const items = () => choices.map((choice) => {
     const hint = t(`cluster.overview.hint.${choice.name}`);
-    return button([icon(ICONS[choice.name] ?? ""),
+    return button([iconOf(choice),
       h("span", null, h("b", null, nameOf(choice)), " ", h("small", null, hint))], () => {
       menus.set("");
       choice.press();
@@ -103,7 +118,8 @@ function faultButton({ t, layout }, menus, { id, box, choices, subject, title, i
     refocus(event);
     menus.set("");
   };
-  const [mark, word] = [icon(ICONS[first.name] ?? ""), h("span", null, wordOf(first))];
+  const mark = isMixed ? icon("more") : iconOf(first);
+  const word = h("span", null, isMixed ? t("cluster.overview.more-faults.short") : wordOf(first));
   return h("div", { class: "fault-menu", onclick: refocus, onkeydown },
   button(!title && [mark, word],
     isMenu ? () => menus.set(isOpen ? "" : id) : first.press, {
@@ -134,7 +150,7 @@ export function faultsView(scene, controls, menus) {
   const remedies = isUp ? [] : offered(controls, ["restart-controller"]);
   const faults = offered(controls, ["crash-controller", "elect-preferred"]);
   return h("div", null,
-    controller && faultButton(scene, menus, { id: "controller", subject: "",
+    controller && faultButton(scene, menus, { id: "controller",
       box: { ...controller, y: controller.y - 5, h: TARGET },
       title: t("stage.faults", { name: t("cluster.overview.controller") }),
       choices: [remedies, faults].find(({ length }) => length > 0)

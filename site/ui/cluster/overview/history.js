@@ -19,10 +19,10 @@
 /** A batch that is pending for this long has waited. A healthy one takes milliseconds. */
 const OVERDUE_MS = 1000;
 /** A leader counts as new until the next event of one of these kinds. */
-const FAULTS_AND_REMEDIES = ["kill", "crash", "shutdown", "isolate", "start", "heal"];
+const FAULTS_AND_REMEDIES = ["kill", "crash", "shutdown", "isolate", "slow", "start", "heal"];
 /** The totals that count what has gone wrong. */
 export const HARMS = /** @type {const} */ (
-  ["lost", "failed", "duplicated", "skipped", "processedTwice"]);
+  ["lost", "failed", "abandoned", "duplicated", "skipped", "processedTwice"]);
 
 /** @param {Iterable<Batch>} batches */
 export function countByPartition(batches) {
@@ -105,7 +105,7 @@ export class RunHistory {
       } else if (table === "members") {
         this.hasRisingLag ||= set?.trend === "rising";
         this.highestLag = Math.max(this.highestLag, Number(set?.lag ?? 0));
-      } else if (table === "records" && set?.exception) {
+      } else if (table === "records" && (set?.exception || set?.abandoned)) {
         for (const wait of this.openWaits.values()) wait.hasFailure = true;
       }
     }

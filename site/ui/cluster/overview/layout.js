@@ -18,6 +18,9 @@ import { measure } from "../../stage/text.js";
  * @property {number} faults how many buttons a broker has
  * @property {boolean} hasController
  * @property {boolean} hasControllerMenu
+ * @property {boolean} hasCoordinator a broker may have the coordinator's tag on its top edge
+ * @property {boolean} hasProducerMenu
+ * @property {boolean} hasGroupMenu
  * @property {boolean} hasLoad the producers have sliders
  * @property {boolean} hasRate so do the groups
  * @property {boolean} hasAdd
@@ -32,6 +35,10 @@ export const THIN = 18;
 /** With more partitions the rows are thin, and a band of them is one target. */
 export const MAX_FULL_ROWS = 4;
 export const HARM_HEIGHT = 22;
+/** The room above the brokers for the coordinator's tag, where the controller leaves none. */
+export const TAG_HEIGHT = 12;
+/** The width that the arrow of a client's menu takes from its words. */
+export const ARROW_WIDTH = 20;
 const BAND = 3;
 const PRODUCER_WIDTH = 126;
 const GROUP_WIDTH = 176;
@@ -53,28 +60,33 @@ const TWO_COLUMNS = 250;
  * @param {"large" | "small" | "strip"} form
  * @param {Omit<Box, "h">} at
  */
-function producerAt({ isKafka, hasLoad }, form, { x, y, w }) {
+function producerAt({ isKafka, hasLoad, hasProducerMenu }, form, { x, y, w }) {
   const inner = { x: x + 10, w: w - 20 };
+  /** @type {(head: Box) => Box | null} */
+  const menuOver = (head) => hasProducerMenu
+    ? { x, y, w: rightOf(head) + 6 - x, h: Math.max(head.h + 4, TARGET) } : null;
   if (form === "strip" && hasLoad) {
     const head = { ...inner, y: y + 2, w: clamp(w * 0.25, 64, 150), h: TARGET };
     const counts = { x: x + w - 98, y: y + 4, w: 88, h: 51 };
-    return { box: { x, y, w, h: 59 }, height: 59, head, counts,
+    return { box: { x, y, w, h: 59 }, height: 59, head, counts, menu: menuOver(head),
       slider: { ...head, x: rightOf(head) + 8, w: counts.x - rightOf(head) - 22 },
       error: { ...inner, y: y + 42, w: w - 114, h: 14 } };
   }
   if (form === "strip" && isKafka) {
     const head = { ...inner, y: y + 2, w: w * 0.36, h: 20 };
-    return { box: { x, y, w, h: 40 }, height: 40, head, slider: null,
+    const h = hasProducerMenu ? TARGET : 40;
+    return { box: { x, y, w, h }, height: h, head, slider: null, menu: menuOver(head),
       counts: { ...inner, y: y + 22, h: 16 },
       error: { x: rightOf(head) + 6, y: y + 5, w: inner.w - head.w - 6, h: 14 } };
   }
   const isLarge = form === "large";
-  const head = { ...inner, y: y + 4, h: isLarge ? 56 : isKafka ? 22 : 34 };
+  const smallHead = Math.max(isKafka ? 22 : 34, hasProducerMenu ? TARGET - 4 : 0);
+  const head = { ...inner, y: y + 4, h: isLarge ? 56 : smallHead };
   const slider = { ...inner, y: head.y + head.h, h: hasLoad ? TARGET : 0 };
   const counts = { ...inner, y: slider.y + slider.h, h: !isKafka ? 0 : isLarge ? 63 : 51 };
   const h = counts.y + counts.h + 5 - y;
   const error = { x, y: y + h + 3, w, h: !isKafka ? 0 : isLarge ? 45 : 30 };
-  return { box: { x, y, w, h }, height: h + error.h, head, counts, error,
+  return { box: { x, y, w, h }, height: h + error.h, head, counts, error, menu: menuOver(head),
     slider: hasLoad ? slider : null };
 }
 
@@ -96,8 +108,12 @@ function groupAt(cast, needs, name, { x, y, w, h: room }) {
   const foot = TARGET * (isStrip ? Number(hasSlider || hasButtons && !isBeside)
     : Number(hasSlider) + Number(hasButtons));
   const head = !isStrip ? 30 : cast.groups.size > 1 ? 24 : 4;
-  const listWidth = w - 20 - (isBeside ? GROUP_WIDTH : 0);
+  const hasTitle = head > 4;
+  const hasMenu = needs.hasGroupMenu && size > 0;
+  const ownWidth = w - (isBeside ? GROUP_WIDTH : 0);
+  const listWidth = ownWidth - 20 - (hasMenu && !hasTitle ? ARROW_WIDTH : 0);
   const least = Math.max(isBeside ? TARGET - 2 : size > Number(needs.isCompact) ? 38 : 0,
+    hasMenu ? TARGET - head - 2 : 0,
     THIN * (listWidth < TWO_COLUMNS ? size : Math.ceil(size / 2)));
   const h = Math.max(room, head + least + foot + 4);
   const inner = { x: x + 10, w: w - 20 };
@@ -105,7 +121,8 @@ function groupAt(cast, needs, name, { x, y, w, h: room }) {
     h: TARGET };
   const slider = { ...inner, y: y + h - foot - 2, h: TARGET,
     ...isStrip && hasButtons && { w: buttons.x - inner.x - 8 } };
-  return { name, box: { x, y, w, h }, height: h, hasTitle: head > 4,
+  return { name, box: { x, y, w, h }, height: h, hasTitle,
+    menu: hasMenu ? { x, y, w: ownWidth, h: h - foot - 2 } : null,
     list: { ...inner, y: y + head, w: listWidth, h: h - head - foot - 4 },
     slider: hasSlider ? slider : null, buttons: hasButtons ? buttons : null };
 }
@@ -195,7 +212,8 @@ export function arrange(cast, needs, width, room) {
     groupAt(cast, needs, name, { ...across, y, h,
       ...isWide && { x: width - margin - GROUP_WIDTH, w: GROUP_WIDTH } }));
   const [sending, reading] = [producersAt(0).height, groupsAt(0).height];
-  const above = isWide ? 0 : sending + (band ? -GAP : 0);
+  const tagRoom = needs.hasCoordinator && band === 0 ? TAG_HEIGHT : 0;
+  const above = tagRoom + (isWide ? 0 : sending + (band ? -GAP : 0));
   const fixed = above + band + head + foot + caption + (isWide ? 0 : reading) + 2 * GAP;
   const harm = needs.hasHarm ? HARM_HEIGHT : 0;
   const height = Math.max(room - harm, fixed + leastRows, Math.max(sending, reading) + 2 * GAP);

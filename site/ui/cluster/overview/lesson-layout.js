@@ -2,7 +2,7 @@
 // most of the picture to the brokers.
 
 import { around, clamp, middleOf } from "../../stage/geometry.js";
-import { HARM_HEIGHT, MAX_FULL_ROWS, TARGET } from "./layout.js";
+import { HARM_HEIGHT, MAX_FULL_ROWS, TAG_HEIGHT, TARGET } from "./layout.js";
 
 /** @import { Cast } from "../../stage/cast.js" */
 /** @import { Box } from "../../stage/geometry.js" */
@@ -61,7 +61,8 @@ function columnsOf({ brokers, consumers }, width) {
  * @param {number} width
  */
 export function fitsLesson(cast, needs, width) {
-  const hasClientControls = needs.hasLoad || needs.hasRate || needs.hasAdd || needs.hasLeave;
+  const hasClientControls = needs.hasLoad || needs.hasRate || needs.hasAdd || needs.hasLeave
+    || needs.hasProducerMenu || needs.hasGroupMenu;
   const { pitch, sizes } = columnsOf(cast, width);
   return !hasClientControls && pitch - sizes.gap >= MIN_CARD_WIDTH
     && cast.topics.size === 1 && cast.partitions.length <= MAX_FULL_ROWS
@@ -145,7 +146,8 @@ export function arrangeLesson(cast, needs, width, room) {
   const { brokers, partitions, producers, consumers } = cast;
   const { isWide, sizes, pitch, x, w } = columnsOf(cast, width);
   const { tag, gap, head, margin } = sizes;
-  const band = needs.hasController ? sizes.band : 0;
+  const tagRoom = needs.hasCoordinator ? TAG_HEIGHT : 0;
+  const band = needs.hasController ? sizes.band : tagRoom;
   const clients = isWide ? 0
     : Math.max(producers.length * PRODUCER_ROW, consumers.length * CONSUMER_ROW) + 4;
   const foot = isWide || needs.hasHarm ? HARM_HEIGHT : margin;

@@ -4,9 +4,11 @@
 import { h } from "../../dom.js";
 import { Canvas, zoomFor } from "../../stage/canvas.js";
 import { Cast } from "../../stage/cast.js";
+import { coordinatorOf } from "../../stage/conditions.js";
 import { STANDARD_HEIGHT } from "../../stage/layout.js";
 import { rect } from "../../stage/shapes.js";
 import { brokersView, rowsView } from "./brokers.js";
+import { OF_GROUP, OF_PRODUCER, clientMenus, clientMenusView } from "./client-menus.js";
 import { assignmentsView, groupView, producerView, sendingView } from "./clients.js";
 import {
   Sliders, groupControls, guessControls, producerControls, rowControls,
@@ -85,6 +87,8 @@ function needsOf({ cast, isKafka, runs }, frame) {
   return { isKafka, isCompact, isLesson, faults, hasController, hasControllerMenu,
     hasHarm: isLesson && runs.some(({ history }) => history.hasHarm), hasRestart: has("restart"),
     hasLoad: isKafka && has("load"), hasRate: isKafka && has("rate"),
+    hasCoordinator: cast.uses.has("coordinators"),
+    hasProducerMenu: isKafka && OF_PRODUCER.some(has), hasGroupMenu: isKafka && OF_GROUP.some(has),
     hasAdd: has("add-member"), hasLeave: has("leave") };
 }
 
@@ -207,11 +211,12 @@ export class Overview extends Canvas {
       this.keep("sending", [rows], () => sendingView(scene)),
       this.keep("assignments", [rows, `${[assigned, ...members.keys()]}`],
         () => assignmentsView(scene)),
-      this.keep("brokers", [layout, state.controllers.get("controller"),
+      this.keep("brokers", [layout, state.controllers.get("controller"), coordinatorOf(state),
         ...cast.brokers.map((id) => state.actors.get(id))], () => brokersView(scene)),
       rowsView(scene, this),
       [...layout.producers].map(([id, seat]) =>
-        this.keep(id, [seat, state.senders.get(id)], () => producerView(scene, id, seat))),
+        this.keep(id, [seat, state.senders.get(id), state.actors.get(id)],
+          () => producerView(scene, id, seat))),
       [...layout.groups.values()].map((seat) => groupView(scene, seat)),
       portraitsView(scene, this),
       layout.harm && harmView(scene, layout.harm));
@@ -242,12 +247,15 @@ export class Overview extends Canvas {
       this.enlarged = band;
       this.update();
     };
+    const menus = controls && !isGuessing ? clientMenus(scene, controls) : [];
     return [
       controls && producerControls(scene, controls, this.sliders),
       onOpen && !isGuessing && this.keep("row controls", [scene.rows, scene.state.partitions.size],
         () => rowControls(scene, onOpen, enlarge)),
       controls && this.keep("faults", [scene.layout, faultsKey(scene, controls, this.menus)],
         () => faultsView(scene, controls, this.menus)),
+      this.keep("client menus", [scene.layout, this.menus.open, JSON.stringify(menus)],
+        () => clientMenusView(scene, this.menus, menus)),
       controls && groupControls(scene, controls, this.sliders),
       guess && guessControls(scene, guess),
     ];

@@ -50,6 +50,9 @@ function faceView({ cast, icons }, id, portrait, nameWidth) {
  */
 function producerStatus({ t, state }, id, pile) {
   const { lastError, rate } = state.senders.get(id) ?? {};
+  if (state.actors.get(id)?.up === false) {
+    return { forms: [t("stage.status.killed")], colour: "cut", weight: 700 };
+  }
   if (lastError) {
     const forms = [lastError, lastError.replace(/Exception$/, "")];
     return { forms, colour: "differs", weight: 400 };
@@ -135,7 +138,7 @@ export function portraitsView(scene, canvas) {
     const room = portrait.pile;
     if (room) {
       const pile = pileOf(scene, id);
-      return keep([pile, scales.pile, state.senders.get(id)],
+      return keep([pile, scales.pile, state.senders.get(id), state.actors.get(id)?.up],
         () => producerView(scene, id, portrait, pile, room));
     }
     if (!present.includes(id)) return null;

@@ -1,5 +1,6 @@
 // What the overview says about each actor, in the picture and to a screen reader.
 
+import { describeCoordinator, hindranceOf } from "../../stage/conditions.js";
 import { harmText } from "./harm.js";
 import { pileOf, pileWords } from "./pile.js";
 
@@ -19,9 +20,25 @@ export const rateText = (t, rate) => typeof rate === "number"
  * @param {string} id
  */
 export function troubleOf({ state }, id) {
-  const { up = true, killed, stopped, stopping, isolated, cutOff } = state.actors.get(id) ?? {};
+  const { up = true, killed, stopped, stopping, isolated, cutOff, slowMs } =
+    state.actors.get(id) ?? {};
   if (!up) return killed ? "killed" : stopped ? "stopped" : "off";
-  return stopping ? "stopping" : cutOff ? "cut-off" : isolated ? "isolated" : "";
+  if (stopping) return "stopping";
+  if (cutOff) return "cut-off";
+  if (isolated) return "isolated";
+  return slowMs ? "slow" : "";
+}
+
+/**
+ * Returns a broker's status, longest form first.
+ * @type {(facts: Facts, id: string) => string[]}
+ */
+export function brokerWords(facts, id) {
+  const { t, state } = facts;
+  const trouble = troubleOf(facts, id) || "up";
+  if (trouble === "slow") return hindranceOf(t, state, id);
+  return [t(`cluster.overview.status.${trouble}`), t(`cluster.overview.status.${trouble}.short`)]
+    .filter(Boolean);
 }
 
 /**
@@ -57,6 +74,8 @@ export function memberWords({ t, cast, state }, id) {
   const partitions = cast.partitions.filter((each) => own.some((row) => row.partition === each))
     .map((each) => cast.labelOf(each));
   const member = state.members.get(id);
+  const hindrance = member?.frozen ? [] : hindranceOf(t, state, id);
+  if (hindrance.length > 0) return { partitions, status: hindrance, colour: "differs" };
   if (!member) return { partitions, status: [""], colour: "ink" };
   const standing = !state.actors.get(id)?.up ? "crashed" : member.frozen ? "frozen" : member.status;
   if (standing !== "active") {
@@ -95,13 +114,15 @@ export function describe(facts) {
     ...[...state.controllers.values()].map(({ up }) => entry(t("cluster.overview.controller"),
       t(up ? "cluster.overview.status.up" : "stage.status.down"))),
     ...cast.brokers.map((id) => entry(t("cluster.overview.broker", { name: cast.nameOf(id) }),
-      t(`cluster.overview.status.${troubleOf(facts, id) || "up"}`),
+      brokerWords(facts, id)[0],
       state.actors.get(id)?.fenced && t("cluster.overview.fenced"))),
+    ...describeCoordinator(t, state),
     ...cast.partitions.filter((id) => state.partitions.has(id)).map((id) => entry(cast.labelOf(id),
       state.partitions.get(id)?.leaderless && t("stage.status.leaderless"),
       ...replicas.filter(({ partition }) => partition === id).map(copyOf))),
     ...[...state.senders].map(([id, sender]) => entry(
-      `${t("stage.role.producer")} ${cast.nameOf(id)}`, rateText(t, sender.rate),
+      `${t("stage.role.producer")} ${cast.nameOf(id)}`,
+      state.actors.get(id)?.up === false ? t("stage.status.killed") : rateText(t, sender.rate),
       ...COUNTS.map((name) => `${t(`cluster.overview.count.${name}`)} ${sender[name]}`),
       sender.blocked > 0 && t("cluster.overview.blocked", { n: sender.blocked }),
       sender.lastError, pastWaitOf(id))),

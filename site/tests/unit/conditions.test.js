@@ -1,0 +1,75 @@
+// What the stage and the overview say about a coordinator, a slow follower and hindered clients.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { RunHistory } from "../../ui/cluster/overview/history.js";
+import { Overview } from "../../ui/cluster/overview/overview.js";
+import { translator } from "../../ui/i18n.js";
+import { Recording } from "../../ui/player/recording.js";
+import { describe } from "../../ui/stage/describe.js";
+import { Stage } from "../../ui/stage/stage.js";
+import "../support/controls.js";
+import { loadEngine } from "../support/engine.js";
+import "../support/messages.js";
+import { readScene } from "../support/scene.js";
+
+const START = `config mode=kafka replicas=3 offsets.topic.replication.factor=3
+producer till\nconsumer k1 --group cooks --fail-on egg\nsend tea\nwait 5s\n`;
+const t = translator("en");
+
+let klog;
+before(async () => {
+  klog = await loadEngine();
+});
+after(() => klog.stop());
+
+async function record(script) {
+  const { story, errors } = await klog.play(script, { lang: "en", story: true });
+  assert.deepEqual(errors, []);
+  return new Recording(story);
+}
+
+function draw(View, recording) {
+  const view = new View(t, () => {});
+  view.load(recording);
+  const scene = readScene(view.view({ width: 1016, height: view.height(1016), time: Infinity }));
+  const lines = View === Stage ? describe(t, recording.stateAt(Infinity)) : view.describe(Infinity);
+  return { ...scene, spoken: lines.join("\n") };
+}
+
+for (const [lines, actor, status] of [
+  ["slow B 1500ms", "broker:B", "slow by 1.5 s"],
+  ["kill till", "producer:till", "killed"],
+  ["send egg\nwait 2s", "consumer:k1", "stuck on egg"],
+  ["kill C\nwait 5s", "consumer:k1", "no coordinator"],
+]) {
+  test(`both pictures and their texts say "${status}"`, async () => {
+    const recording = await record(START + lines);
+    for (const View of [Overview, Stage]) {
+      const { texts, spoken } = draw(View, recording);
+      const words = texts.filter(({ within }) => within.actor === actor).map(({ name }) => name);
+      assert.ok(words.includes(status), `${View.name} has ${words}`);
+      assert.ok(spoken.includes(status), spoken);
+    }
+  });
+}
+
+test("the coordinator's tag moves to the broker that takes over", async () => {
+  for (const [lines, broker] of [["", "C"], ["stop C\nwait 2s", "A"]]) {
+    const recording = await record(START + lines);
+    for (const View of [Overview, Stage]) {
+      const { chips, actors, spoken } = draw(View, recording);
+      const tag = chips.find(({ within }) => within.chip === "coordinator");
+      const card = actors.find(({ within }) => within.actor === `broker:${broker}`);
+      assert.ok(tag.x >= card.x && tag.x < card.x + card.w && Math.abs(tag.y - card.y) < tag.h);
+      assert.ok(spoken.includes(`Broker ${broker} is the group coordinator`), spoken);
+    }
+  }
+});
+
+test("the records that die with their producer are never called acked", async () => {
+  const recording = await record(`${START}kill A\nsend rice\nwait 3s\nkill till\nproducer till`);
+  const wait = new RunHistory(recording).finishedWaitAt("producer:till", Infinity);
+  assert.equal(wait.hasFailure, true);
+});
