@@ -25,6 +25,7 @@ type link struct {
 	powerless, isolated, cutOff, held bool
 
 	// Its fetches as a follower.
+	delay            time.Duration
 	inFlight         int
 	waiting, allowed [nodeCount]int // by leader
 }
@@ -60,9 +61,16 @@ func (n *network) CutOff(id int32) {
 	n.update(func() { n.links[id].isolated, n.links[id].cutOff = true, true })
 }
 
-// Heal undoes Isolate and CutOff. Nothing arrives late: a connection that lost a frame is closed.
+// Slow delays each later fetch request of a follower.
+func (n *network) Slow(follower int32, delay time.Duration) {
+	n.update(func() { n.links[follower].delay = delay })
+}
+
+// Heal undoes Isolate, CutOff and Slow. A connection that lost a frame is closed, and a fetch
+// that is already delayed stays so.
 func (n *network) Heal(id int32) {
 	n.update(func() { n.links[id].isolated, n.links[id].cutOff = false, false })
+	n.Slow(id, 0)
 }
 
 // Hold makes a follower's fetches wait at the proxies, and returns when no leader has one.

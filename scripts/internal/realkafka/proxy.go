@@ -109,6 +109,7 @@ func (r *relay) serveNode(frame []byte) bool {
 	}
 	r.from = int32(req.clientID[digit] - '0')
 	if req.Key() == kmsg.Fetch.Int16() && r.to != Controller {
+		time.Sleep(r.fetchDelay())
 		if !r.admitFetch() {
 			return false
 		}
@@ -119,6 +120,12 @@ func (r *relay) serveNode(frame []byte) bool {
 	}
 	response, ok := <-r.responses
 	return ok && r.send(r.caller, response)
+}
+
+func (r *relay) fetchDelay() time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.links[r.from].delay
 }
 
 // admitFetch waits while the follower is held, and reports whether its fetch is now in flight.

@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -13,7 +14,6 @@ import (
 
 const (
 	brokerCount = realkafka.Controller
-	coordinator = brokerCount - 1 // has the only replica of the groups' offsets
 
 	shutdownMs       = 500 // how long a controlled shutdown takes on the script's clock
 	writebackMs      = 30_000
@@ -122,16 +122,20 @@ func (p *player) end(s step, how func(int32)) int32 {
 }
 
 func (p *player) kill(s step) {
-	if c := p.consumerNamed(s.subject()); c != nil {
-		p.killConsumer(c)
-	} else {
+	c := p.consumerNamed(s.subject())
+	switch {
+	case p.plan.namesNode(s):
 		p.end(s, p.kafka.Kill)
+	case c != nil:
+		p.killConsumer(c)
+	default:
+		p.killProducer(s.subject())
 	}
 }
 
 func (p *player) crash(s step) {
 	id := p.end(s, p.kafka.CutPower)
-	for _, of := range p.partitions {
+	for _, of := range p.storedPartitions() {
 		if id != realkafka.Controller && !of.flushes {
 			must(p.t, p.kafka.LoseUnsynced(id, of.topic, of.index, of.caches[id].synced))
 		}
@@ -140,7 +144,7 @@ func (p *player) crash(s step) {
 
 // writeBack stands in for the operating system, since no real machine loses power here.
 func (p *player) writeBack() {
-	for _, of := range p.partitions {
+	for _, of := range p.storedPartitions() {
 		for id := range p.plan.replicas {
 			c := &of.caches[id]
 			if _, end := p.log(id, of); end <= c.synced || p.nowMs >= c.dirtySinceMs+writebackMs {
@@ -167,6 +171,7 @@ func (p *player) restart(s step) {
 		p.shutDown(s, start)
 	}
 	n.down, n.starting = false, true
+	p.hasRestarted = true
 }
 
 func (p *player) isolate(s step) {
@@ -175,6 +180,11 @@ func (p *player) isolate(s step) {
 		p.kafka.CutOff(id)
 		n.cutOff = true
 	}
+}
+
+func (p *player) slow(s step) {
+	id, _ := p.nodeOf(s)
+	p.kafka.Slow(id, time.Duration(number(s.args[1]))*time.Millisecond)
 }
 
 func (p *player) heal(s step) {
@@ -190,8 +200,12 @@ func (p *player) elect(s step) {
 	if p.nodes[realkafka.Controller].down {
 		p.t.Fatalf("line %d: the cluster cannot play an election without the controller", s.Line)
 	}
+	partitions := p.storedPartitions()
+	if s.has("--topic") || s.has("--partition") {
+		partitions = p.selected(s)
+	}
 	var needed []int16
-	for _, of := range p.selected(s) {
+	for _, of := range partitions {
 		request := kmsg.NewPtrElectLeadersRequest()
 		request.Topics = []kmsg.ElectLeadersRequestTopic{
 			{Topic: of.topic, Partitions: []int32{of.index}}}
@@ -207,10 +221,10 @@ func (p *player) elect(s step) {
 	}
 	switch failure := cmp.Or(needed...); {
 	case needed == nil:
-		p.election = kerr.ElectionNotNeeded.Message
+		p.adminResult = kerr.ElectionNotNeeded.Message
 	case failure == 0:
-		p.election = "NONE"
+		p.adminResult = "NONE"
 	default:
-		p.election = kerr.TypedErrorForCode(failure).Message
+		p.adminResult = kerr.TypedErrorForCode(failure).Message
 	}
 }

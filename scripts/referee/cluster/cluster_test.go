@@ -52,11 +52,18 @@ func (p *plan) expected() (facts recording.Facts) {
 	return facts
 }
 
+func planOf(script string) (*plan, error) {
+	steps, _, err := parse(script)
+	if err != nil {
+		return nil, err
+	}
+	return newPlan(steps)
+}
+
 // turn sorts scripts so that those that can share a cluster are together. Those that leave its
 // brokers alone come first, while their JVMs are warm.
 func turn(script string) string {
-	steps, _, _ := parse(script)
-	if p, err := newPlan(steps); err == nil {
+	if p, err := planOf(script); err == nil {
 		return fmt.Sprint(p.cluster, p.disturbs)
 	}
 	return "" // its test says what is wrong
@@ -85,18 +92,26 @@ func readScripts(t *testing.T) (scripts []script) {
 func TestScriptsHoldOnKafkaAndOnOurEngine(t *testing.T) {
 	scripts := readScripts(t)
 	slices.SortStableFunc(scripts, func(a, b script) int { return cmp.Compare(a.turn, b.turn) })
-	kafka := &servers{t: t}
+	var alone, together []script
 	for _, s := range scripts {
-		t.Run(s.name, func(t *testing.T) {
-			p, misses := prepare(t, s.text)
-			for _, miss := range misses {
-				t.Errorf("on our engine: %v", miss)
-			}
-			facts := referee.Answers(t, s.name, s.text,
-				func() recording.Facts { return kafka.play(t, p) })
-			suite.Compare(t, s.name, facts, p.expected())
-		})
+		p, err := planOf(s.text)
+		if err == nil && p.hasDefaultSession() {
+			together = append(together, s)
+		} else {
+			alone = append(alone, s)
+		}
 	}
+	runOnClusters(t, parallelClusters, together, checkScript)
+	runOnClusters(t, 1, alone, checkScript)
+}
+
+func checkScript(t *testing.T, s script, kafka *servers) {
+	p, misses := prepare(t, s.text)
+	for _, miss := range misses {
+		t.Errorf("on our engine: %v", miss)
+	}
+	facts := referee.Answers(t, s.name, s.text, func() recording.Facts { return kafka.play(t, p) })
+	suite.Compare(t, s.name, facts, p.expected())
 }
 
 func TestEveryRecordingHasAScript(t *testing.T) {

@@ -5,18 +5,18 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-
-	"github.com/twmb/franz-go/pkg/kerr"
-	"github.com/twmb/franz-go/pkg/kmsg"
+	"strings"
 )
 
 // consumer is one run of a Java consumer.
 type consumer struct {
 	name, id, group, topic string
 	ended                  bool
+	generation             int64           // at its last poll
 	positions              map[int32]int64 // of the partitions that it owned at its last poll
 	first                  map[int32]int64 // the first position that it had in each
 	inHand                 map[int64]bool  // polled and not yet processed, by timestamp
+	deadLetters            []int64         // their timestamps
 }
 
 // place is a record at an offset.
@@ -30,6 +30,15 @@ type work struct {
 
 var assignors = map[string]string{"range": "Range", "roundrobin": "RoundRobin",
 	"cooperative-sticky": "CooperativeSticky"}
+
+// assignorClasses translates a list of assignors to Java's class names.
+func assignorClasses(names string) string {
+	var classes []string
+	for name := range strings.SplitSeq(names, ",") {
+		classes = append(classes, "org.apache.kafka.clients.consumer."+assignors[name]+"Assignor")
+	}
+	return strings.Join(classes, ",")
+}
 
 func (p *player) consumer(s step) {
 	name, settings := s.subject(), maps.Clone(p.plan.consumer)
@@ -53,8 +62,15 @@ func (p *player) consumer(s step) {
 		settings["group.instance.id"] = s.options["--instance"]
 	}
 	const strategy = "partition.assignment.strategy"
-	if class := assignors[settings[strategy]]; class != "" {
-		settings[strategy] = "org.apache.kafka.clients.consumer." + class + "Assignor"
+	if names, ok := settings[strategy]; ok {
+		settings[strategy] = assignorClasses(names)
+	}
+	if s.has("--fail-on") {
+		start.Poison = &poison{
+			Value:           decode(s.options["--fail-on"]),
+			OnError:         cmp.Or(s.options["--on-error"], "retry"),
+			DeadLetterTopic: strings.TrimSuffix(c.topic, p.suffix) + "-dlt" + p.suffix,
+		}
 	}
 	p.consumers = append(p.consumers, c)
 	p.call(start)
@@ -88,6 +104,10 @@ func (p *player) leave(s step) {
 	p.call(command{Op: "leave", Client: c.id})
 }
 
+func (p *player) freezeOrThaw(s step) {
+	p.call(command{Op: s.name, Client: p.consumerNamed(s.subject()).id})
+}
+
 // killConsumer cuts a consumer off before it closes, so that it can neither commit nor leave.
 func (p *player) killConsumer(c *consumer) {
 	c.ended = true
@@ -103,8 +123,14 @@ func (p *player) noteConsumer(e event) {
 	case "processed":
 		delete(c.inHand, e.Timestamp)
 		p.processed = append(p.processed, work{c, place{e.Timestamp, e.Offset}})
+	case "dead-letter":
+		delete(c.inHand, e.Timestamp)
+		c.deadLetters = append(c.deadLetters, e.Timestamp)
+	case "dropped":
+		delete(c.inHand, e.Timestamp)
 	case "positions":
 		c.positions = e.Positions
+		c.generation = e.Generation
 		for index, offset := range e.Positions {
 			c.reach(index, offset)
 		}
@@ -160,16 +186,36 @@ func (p *player) repeated(s step) any {
 	return count
 }
 
+// handledBy returns the timestamps of the records that a group has processed or dead-lettered.
+func (p *player) handledBy(group string) map[int64]bool {
+	handled := map[int64]bool{}
+	for _, w := range p.processed {
+		if w.by.group == group {
+			handled[w.timestamp] = true
+		}
+	}
+	for _, c := range p.consumers {
+		if c.group == group {
+			for _, timestamp := range c.deadLetters {
+				handled[timestamp] = true
+			}
+		}
+	}
+	return handled
+}
+
 // skipped lists the stored records between the group's first position and where it will go on,
-// that it has not processed and is not about to.
+// that it has not processed and is not about to. In a partition that is newer than the group, they
+// count from offset 0.
 func (p *player) skipped(s step) any {
 	var values []string
-	group, handled := p.asked(s).group, map[int64]bool{}
-	for _, w := range p.processed {
-		handled[w.timestamp] = handled[w.timestamp] || w.by.group == group
-	}
+	group := p.asked(s).group
+	handled := p.handledBy(group)
 	for _, of := range p.selected(s) {
-		next := p.committed(group, of)
+		next, err := p.fetchCommit(group, of)
+		if err != nil {
+			return err
+		}
 		first := next
 		for _, c := range slices.Backward(p.consumers) {
 			if offset, has := c.first[of.index]; has && c.group == group && c.topic == of.topic {
@@ -178,6 +224,10 @@ func (p *player) skipped(s step) any {
 					maps.Copy(handled, c.inHand)
 				}
 			}
+		}
+		readsIt := func(c *consumer) bool { return c.group == group && c.topic == of.topic }
+		if slices.ContainsFunc(of.consumersBefore, readsIt) {
+			first = 0
 		}
 		log, _ := p.log(p.lastLeader(of), of)
 		for _, r := range log {
@@ -220,15 +270,6 @@ func (c *consumer) owns(of *partition) bool {
 	return has && c.topic == of.topic && !c.ended
 }
 
-func (p *player) committed(group string, of *partition) int64 {
-	r, err := p.kafka.Request(coordinator, &kmsg.OffsetFetchRequest{Version: 5, Group: group,
-		Topics: []kmsg.OffsetFetchRequestTopic{{Topic: of.topic, Partitions: []int32{of.index}}}})
-	must(p.t, err)
-	response := r.(*kmsg.OffsetFetchResponse)
-	must(p.t, kerr.ErrorForCode(response.ErrorCode))
-	return response.Topics[0].Partitions[0].Offset
-}
-
 func (p *player) lag(s step) any {
 	c, lag := p.asked(s), int64(0)
 	for _, of := range p.selected(s) {
@@ -237,26 +278,12 @@ func (p *player) lag(s step) any {
 			if err != nil {
 				return err
 			}
-			lag += end - max(p.committed(c.group, of), 0)
+			committed, err := p.fetchCommit(c.group, of)
+			if err != nil {
+				return err
+			}
+			lag += end - max(committed, 0)
 		}
 	}
 	return lag
-}
-
-func (p *player) describeGroup(s step) kmsg.DescribeGroupsResponseGroup {
-	r, err := p.kafka.Request(coordinator,
-		&kmsg.DescribeGroupsRequest{Version: 4, Groups: []string{p.asked(s).group}})
-	must(p.t, err)
-	group := r.(*kmsg.DescribeGroupsResponse).Groups[0]
-	must(p.t, kerr.ErrorForCode(group.ErrorCode))
-	return group
-}
-
-func (p *player) members(s step) any {
-	var names []string
-	for _, m := range p.describeGroup(s).Members {
-		names = append(names, p.consumerWithID(m.ClientID).name)
-	}
-	slices.Sort(names)
-	return names
 }

@@ -12,8 +12,17 @@ import (
 	"kaenlog/scripts/referee/lessons"
 )
 
-// grace is how much longer than the script Kafka may take to meet an expect line.
-const grace = 8 * time.Second
+// grace returns how much longer than the script Kafka may take to meet an expect line. Scripts with
+// hosted groups measure pauses, so they get little, unless a JVM's start has delayed them.
+func (p *player) grace() time.Duration {
+	switch {
+	case p.plan.onlyAsks:
+		return 0
+	case p.plan.hostsGroups() && !p.hasRestarted:
+		return time.Second
+	}
+	return 8 * time.Second
+}
 
 // answer gives Kafka's value for an expectation: a string, an int64, a []string, or an error if it
 // has none at the moment.
@@ -45,10 +54,11 @@ var answers = map[string]answer{
 	"assigned":  (*player).assigned,
 	"lag":       (*player).lag,
 	"members":   (*player).members,
-	"committed": func(p *player, s step) any {
-		return p.committed(p.asked(s).group, p.consumed(s))
-	},
-	"group-state": func(p *player, s step) any { return p.describeGroup(s).State },
+	"committed": (*player).committed,
+
+	"group-state": (*player).groupState,
+	"generation":  (*player).generation,
+	"coordinator": func(p *player, _ step) any { return brokerNames(p.coordinator()) },
 }
 
 func brokerNames(ids ...int32) (names []string) {
@@ -94,7 +104,7 @@ func (p *player) highWatermark(s step) any {
 func (p *player) expect(s step) {
 	start := time.Now()
 	facts, held := p.observe(s)
-	for !held && time.Since(start) < grace {
+	for !held && time.Since(start) < p.grace() {
 		time.Sleep(25 * time.Millisecond)
 		var later recording.Facts
 		if later, held = p.observe(s); held {
@@ -108,12 +118,28 @@ func (p *player) expect(s step) {
 func (p *player) observe(s step) (facts recording.Facts, held bool) {
 	p.call(command{Op: "events"})
 	held = true
+	var inRange []string
 	for _, e := range s.expectations() {
-		got := e.judge(answers[strings.TrimSuffix(e.name, "-count")](p, s), s.has("--any-order"))
+		value := answers[strings.TrimSuffix(e.name, "-count")](p, s)
+		got := e.judge(value, s.has("--any-order"))
+		if got == e.want && strings.Contains(e.want, "..") {
+			inRange = append(inRange, fmt.Sprint(e.name, "=", size(value)))
+		}
 		facts.Add(e.key, got)
 		held = held && got == e.want
 	}
+	if held && inRange != nil {
+		p.t.Logf("line %d held with %s", s.Line, strings.Join(inRange, " "))
+	}
 	return facts, held
+}
+
+// size returns the length of an answer that is a list, and any other answer as it is.
+func size(value any) any {
+	if list, ok := value.([]string); ok {
+		return len(list)
+	}
+	return value
 }
 
 // judge returns e.want if an answer meets it, and otherwise the answer as text.

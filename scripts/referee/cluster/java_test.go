@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -29,19 +28,28 @@ type command struct {
 	Partitions int               `json:"partitions"`
 	Rate       float64           `json:"rate"`
 	Commit     string            `json:"commit"`
+	Poison     *poison           `json:"poison"`
+}
+
+// poison is a consumer's --fail-on and --on-error.
+type poison struct {
+	Value           []byte `json:"value"`
+	OnError         string `json:"onError"`
+	DeadLetterTopic string `json:"deadLetterTopic"`
 }
 
 type event struct {
 	Kind, Client, Exception   string
 	Timestamp, Offset, TookMs int64
 	Partition                 int32
+	Generation                int64
 	Positions                 map[int32]int64
 }
 
 func startClients(t *testing.T) *javaClients {
 	cmd, err := realkafka.Java("Clients")
 	must(t, err)
-	log, err := os.Create(filepath.Join(t.TempDir(), "clients.log"))
+	log, err := os.CreateTemp(t.ArtifactDir(), "clients-*.log")
 	must(t, err)
 	defer log.Close()
 	cmd.Stderr = log
@@ -81,6 +89,7 @@ func (p *player) call(c command) {
 	for _, e := range events {
 		switch {
 		case !strings.HasSuffix(e.Client, p.suffix): // an earlier script's
+		case e.Kind == "callback" && !p.proxy.isAlive(e.Client): // a killed process has none
 		case e.Kind == "callback":
 			p.stamped(e.Timestamp).callback = &e
 		default:
@@ -89,9 +98,9 @@ func (p *player) call(c command) {
 	}
 }
 
-// newClient adds a new client's id and first brokers to its settings, and returns the id. Java
-// picks one of them at random, so those that are down or out of date are left out, if possible.
-func (p *player) newClient(name string, settings map[string]string) string {
+// bootstrapServers returns a new client's first brokers. Java picks one of them at random, so those
+// that are down or out of date are left out, if possible.
+func (p *player) bootstrapServers() string {
 	var all, healthy []string
 	for id := range p.plan.replicas {
 		if all = append(all, p.kafka.Addr(id)); !p.nodes[id].down && !p.nodes[id].cutOff {
@@ -101,9 +110,14 @@ func (p *player) newClient(name string, settings map[string]string) string {
 	if healthy == nil {
 		healthy = all
 	}
+	return strings.Join(healthy, ",")
+}
+
+// newClient adds a new client's id and first brokers to its settings, and returns the id.
+func (p *player) newClient(name string, settings map[string]string) string {
 	p.clients++
 	id := fmt.Sprintf("%s-%03d%s", name, p.clients, p.suffix)
-	settings["client.id"], settings["bootstrap.servers"] = id, strings.Join(healthy, ",")
+	settings["client.id"], settings["bootstrap.servers"] = id, p.bootstrapServers()
 	p.proxy.update(func() { p.proxy.clients[id] = name })
 	return id
 }

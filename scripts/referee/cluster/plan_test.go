@@ -27,12 +27,16 @@ const (
 var (
 	defaultTimers = map[string]string{sessionTimeout: "9000",
 		"broker.heartbeat.interval.ms": "2000", "replica.lag.time.max.ms": "30000"}
-	brokerSettings = strings.Fields("group.initial.rebalance.delay.ms replica.fetch.max.bytes")
-	topicSettings  = strings.Fields(`min.insync.replicas unclean.leader.election.enable
-		flush.messages max.message.bytes`)
+	brokerSettings = strings.Fields(`group.initial.rebalance.delay.ms replica.fetch.max.bytes
+		offsets.retention.minutes`)
+	topicSettings = strings.Fields(`min.insync.replicas unclean.leader.election.enable
+		flush.messages max.message.bytes cleanup.policy`)
 	consumerSettings = strings.Fields(`session.timeout.ms max.poll.interval.ms auto.offset.reset
 		partition.assignment.strategy`)
 )
+
+const consumerOptions = `--topic --group --rate --commit --auto-commit --instance --fail-on
+	--on-error`
 
 // commands has what the player can play, with the options that it knows.
 var commands = map[string]struct {
@@ -48,15 +52,19 @@ var commands = map[string]struct {
 	"send":     {(*player).send, "--from --topic --partition --drop"},
 	"delete":   {(*player).send, "--from --topic --partition --drop"},
 	"load":     {(*player).load, "--from --topic --keys"},
-	"consumer": {(*player).consumer, "--topic --group --rate --commit --auto-commit --instance"},
+	"consumer": {(*player).consumer, consumerOptions},
 	"rate":     {(*player).rate, ""},
 	"leave":    {(*player).leave, ""},
+	"freeze":   {(*player).freezeOrThaw, ""},
+	"thaw":     {(*player).freezeOrThaw, ""},
+	"reset":    {(*player).reset, "--topic --partition"},
 	"fault":    {(*player).fault, ""},
 	"stop":     {(*player).stop, ""},
 	"kill":     {(*player).kill, ""},
 	"crash":    {(*player).crash, ""},
 	"restart":  {(*player).restart, "--blank"},
 	"isolate":  {(*player).isolate, "--controller"},
+	"slow":     {(*player).slow, ""},
 	"heal":     {(*player).heal, ""},
 	"elect":    {(*player).elect, "--preferred --unclean --topic --partition"},
 }
@@ -68,7 +76,10 @@ type plan struct {
 	topic, consumer      map[string]string // settings for every one
 	replicas, partitions int32
 	kafkaMode, disturbs  bool // the latter: a broker or the controller
+	cutsPower            bool
+	offsetsReplicas      int32 // 0 if the coordinator is outside the cluster
 	topics               []string
+	onlyAsks             bool // its expect lines are there to read values, and need not hold
 }
 
 // newPlan returns an error for each thing in a script that Kafka cannot play.
@@ -77,6 +88,9 @@ func newPlan(steps []step) (*plan, error) {
 		partitions: 1, topics: []string{defaultTopic}}
 	p.cluster.Settings = maps.Clone(defaultTimers)
 	p.cluster.Settings["group.initial.rebalance.delay.ms"] = "3000"
+	// Kafka fails to create the offsets topic with so many replicas, which leaves it to the player.
+	p.cluster.Settings[offsetsReplication] = fmt.Sprint(brokerCount + 1)
+	p.cluster.Settings["offsets.retention.check.interval.ms"] = "1000"
 	var errs []error
 	for _, s := range steps {
 		if what := p.add(s); what != "" {
@@ -86,10 +100,15 @@ func newPlan(steps []step) (*plan, error) {
 	if !p.kafkaMode {
 		return nil, errors.New("the cluster cannot play a script without mode=kafka")
 	}
-	if !p.disturbs { // so no timer of a broker expires
+	if !p.disturbs && !p.hostsGroups() { // so no timer of a broker expires
 		maps.Copy(p.cluster.Settings, step{args: strings.Fields(shortTimers)}.settings())
 	}
 	return p, errors.Join(errs...)
+}
+
+// hasDefaultSession reports whether the brokers' sessions are long enough for a busy machine.
+func (p *plan) hasDefaultSession() bool {
+	return p.cluster.Settings[sessionTimeout] == defaultTimers[sessionTimeout]
 }
 
 // add notes what a step needs. It returns the part that cannot be played, or "".
@@ -106,6 +125,9 @@ func (p *plan) add(s step) string {
 	for _, e := range s.expectations() {
 		if answers[strings.TrimSuffix(e.name, "-count")] == nil {
 			return "the expectation " + e.name
+		}
+		if e.name == "coordinator" && !p.hostsGroups() {
+			return "the expectation coordinator without " + offsetsReplication
 		}
 	}
 	switch s.name {
@@ -125,6 +147,8 @@ func (p *plan) add(s step) string {
 		if s.NowMs >= periodMs {
 			return "five minutes or more"
 		}
+	case "slow":
+		p.disturbs = true
 	case "stop", "kill", "crash", "restart", "isolate":
 		return p.addFault(s)
 	}
@@ -138,6 +162,8 @@ func (p *plan) configure(setting string) bool {
 	case name == "replicas":
 		p.replicas = int32(number(value))
 		return p.replicas <= brokerCount
+	case name == offsetsReplication:
+		p.offsetsReplicas = int32(number(value))
 	case name == "partitions":
 		p.partitions = int32(number(value))
 	case name == "eligible.leader.replicas.version":
@@ -160,8 +186,9 @@ func (p *plan) configure(setting string) bool {
 }
 
 func (p *plan) addTopic(s step) string {
-	if p.disturbs || slices.Contains(p.topics, s.subject()) {
-		return "more partitions for a topic, or a new topic after a broker's fault"
+	addsPartitions := !slices.Contains(p.topics, s.subject()) || s.settings()["partitions"] != ""
+	if p.disturbs && addsPartitions {
+		return "new partitions after a broker's fault"
 	}
 	p.topics = append(p.topics, s.subject())
 	for name := range s.settings() {
@@ -172,19 +199,29 @@ func (p *plan) addTopic(s step) string {
 	return ""
 }
 
-func (p *plan) addFault(s step) string {
+// namesNode reports whether a fault is that of a broker or the controller, rather than a client's.
+func (p *plan) namesNode(s step) bool {
 	id, isNode := nodeIDs[s.subject()]
-	if !isNode && s.name == "kill" && s.subject() != "" {
-		return "" // a consumer
+	return s.subject() == "" || isNode && (id < p.replicas || id == realkafka.Controller)
+}
+
+func (p *plan) addFault(s step) string {
+	if s.name == "kill" && !p.namesNode(s) {
+		return ""
 	}
 	p.disturbs = true
+	p.cutsPower = p.cutsPower || s.name == "crash"
+	id, isNode := nodeIDs[s.subject()]
 	if !isNode && s.subject() != "" {
 		return s.Command
 	}
-	mayBeCoordinator := id == coordinator || !isNode && p.replicas > coordinator
+	if p.hostsGroups() {
+		return ""
+	}
+	mayBeCoordinator := id == outsideCoordinator || !isNode && p.replicas > outsideCoordinator
 	if mayBeCoordinator && (s.name != "isolate" || s.has("--controller")) &&
 		slices.ContainsFunc(p.steps, func(s step) bool { return s.name == "consumer" }) {
-		return s.Command + " with consumers, whose coordinator is C: name A or B"
+		return s.Command + " with consumers, whose coordinator is C: set " + offsetsReplication
 	}
 	return ""
 }
@@ -195,8 +232,8 @@ func TestWhatKafkaCannotPlayIsRefused(t *testing.T) {
 		"crash A --keep 5":                       "crash --keep",
 		"config network.latency.ms=50":           "the setting network.latency.ms=50",
 		"config replicas=4":                      "the setting replicas=4",
-		"topic t cleanup.policy=compact":         "the setting cleanup.policy",
-		"topic orders partitions=2":              "more partitions",
+		"topic t retention.ms=5s":                "the setting retention.ms",
+		"config replicas=2\nkill A\ntopic t":     "new partitions after",
 		"expect segments=1":                      "the expectation segments",
 		"fault Fetch,error=CORRUPT_MESSAGE":      "error= for Fetch",
 		"wait 4m\nwait 1m":                       "line 3: the cluster cannot play five minutes",

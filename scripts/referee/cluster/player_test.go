@@ -2,8 +2,11 @@ package cluster
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
+	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -33,6 +36,32 @@ type servers struct {
 	options string // of kafka; "" if a script has left it in an unknown state
 	java    *javaClients
 	played  int
+	isCold  bool // a broker may have a new JVM since the last warm-up
+}
+
+// parallelClusters is how many clusters two cores can run without delaying them.
+const parallelClusters = 4
+
+// runOnClusters runs a subtest for each script, in order, on the first of count clusters that is
+// free. A cluster starts only when a subtest plays on it.
+func runOnClusters(t *testing.T, count int, scripts []script,
+	test func(*testing.T, script, *servers)) {
+	queue := make(chan script)
+	var workers sync.WaitGroup
+	for range count {
+		workers.Go(func() {
+			kafka := &servers{t: t}
+			defer kafka.close()
+			for s := range queue {
+				t.Run(s.name, func(t *testing.T) { test(t, s, kafka) })
+			}
+		})
+	}
+	for _, s := range scripts {
+		queue <- s
+	}
+	close(queue)
+	workers.Wait()
 }
 
 // play returns Kafka's value for each expectation.
@@ -42,20 +71,37 @@ func (s *servers) play(t *testing.T, script *plan) recording.Facts {
 	if s.options = ""; !isShared {
 		s.start(t, script.cluster)
 	}
+	if !isShared || s.isCold && script.hostsGroups() {
+		s.warmUp(t)
+	}
 	facts := s.run(t, script)
+	s.isCold = s.isCold || script.disturbs
 	s.options = options
 	return facts
 }
 
-func (s *servers) start(t *testing.T, o realkafka.ClusterOptions) {
+func (s *servers) close() {
 	if s.kafka != nil {
 		s.kafka.Close()
 		s.java.close()
 	}
+}
+
+func (s *servers) start(t *testing.T, o realkafka.ClusterOptions) {
+	s.close()
 	s.java, s.kafka = startClients(s.t), referee.StartCluster(s.t, o)
-	must(t, s.kafka.CreateTopic("__consumer_offsets", [][]int32{{coordinator}}, nil))
+}
+
+// warmUp plays its script again if a busy machine did not get through it.
+func (s *servers) warmUp(t *testing.T) {
 	script, _ := prepare(t, warmUp)
-	s.run(t, script)
+	for range 3 {
+		facts := s.run(t, script)
+		if slices.Equal(facts, script.expected()) {
+			break
+		}
+	}
+	s.isCold = false
 }
 
 // restore undoes the previous script's faults, and deletes its topics.
@@ -80,23 +126,33 @@ func (s *servers) restore(t *testing.T) {
 	must(t, err)
 	old := kmsg.NewPtrDeleteTopicsRequest()
 	old.Version = 4
-	for name := range m.Topics {
-		if name != "__consumer_offsets" {
-			old.TopicNames = append(old.TopicNames, name)
-		}
-	}
+	old.TopicNames = slices.Collect(maps.Keys(m.Topics))
 	_, err = s.kafka.Request(realkafka.Controller, old)
 	must(t, err)
+	for id := range brokerCount {
+		must(t, realkafka.Await(func() error { return s.checkOffsetsDeleted(id) }))
+	}
+}
+
+// checkOffsetsDeleted returns an error while a broker still knows the previous script's groups' log.
+func (s *servers) checkOffsetsDeleted(id int32) error {
+	_, err := s.kafka.HighWatermark(id, offsetsTopic, 0)
+	if errors.Is(err, kerr.UnknownTopicOrPartition) {
+		return nil
+	}
+	return cmp.Or(err, errors.New("the offsets topic still exists"))
 }
 
 func (s *servers) run(t *testing.T, script *plan) recording.Facts {
 	s.restore(t)
 	s.played++
+	t.Logf("its clients end in .%d, and log to %s", s.played, s.java.logFile)
 	p := &player{t: t, plan: script, kafka: s.kafka, java: s.java,
 		suffix: fmt.Sprint(".", s.played), firstStamp: time.Now().UnixMilli(),
 		producers: map[string]string{}, proxy: newProxy(script.replicas)}
 	p.kafka.Intercept(p.proxy.intercept)
-	p.createTopic(defaultTopic, script.partitions, nil)
+	p.createOffsetsTopic()
+	p.createTopic(defaultTopic+p.suffix, script.partitions, nil)
 	for _, step := range script.steps {
 		commands[step.name].play(p, step)
 	}
@@ -113,14 +169,17 @@ type player struct {
 	plan   *plan
 	kafka  *realkafka.Cluster
 	java   *javaClients
+	tools  *realkafka.Tools // nil until a step needs them
 	proxy  *proxy
 	suffix string // sets its topics, groups and clients apart from other scripts'
 	nowMs  int64  // the script's clock, which stands still while Kafka needs extra time
 	facts  recording.Facts
 
-	nodes      [realkafka.Controller + 1]node
-	partitions []*partition
-	election   string // the result of an elect that no send has followed
+	nodes        [realkafka.Controller + 1]node
+	hasRestarted bool // any of the nodes
+	partitions   []*partition
+	offsets      *partition // the groups' log; nil if there are too few brokers for it
+	adminResult  string     // the result of an elect or a reset that no send has followed
 
 	clients    int
 	producers  map[string]string // the latest client id of each name
@@ -132,38 +191,6 @@ type player struct {
 	loaded     int
 	consumers  []*consumer // every run of each
 	processed  []work
-}
-
-// partition is one of the script's.
-type partition struct {
-	topic   string // as Kafka knows it
-	index   int32
-	flushes bool // after each batch
-	caches  [brokerCount]pageCache
-}
-
-func (p *player) topic(s step) {
-	settings := s.settings()
-	count := int32(max(number(settings["partitions"]), 1))
-	delete(settings, "partitions")
-	p.createTopic(s.subject(), count, settings)
-}
-
-func (p *player) createTopic(name string, count int32, own map[string]string) {
-	settings, replicas := maps.Clone(p.plan.topic), make([][]int32, count)
-	maps.Copy(settings, own)
-	for i := range count {
-		for j := range p.plan.replicas {
-			replicas[i] = append(replicas[i], (i+j)%p.plan.replicas)
-		}
-		p.partitions = append(p.partitions, &partition{topic: name + p.suffix, index: i,
-			flushes: settings["flush.messages"] == "1"})
-	}
-	must(p.t, p.kafka.CreateTopic(name+p.suffix, replicas, settings))
-	if p.plan.replicas > 1 {
-		// A follower that asked before its leader knew of the topic backs off for a second.
-		time.Sleep(1200 * time.Millisecond)
-	}
 }
 
 // topicOf returns Kafka's name for the topic of a step.
@@ -203,11 +230,15 @@ func (p *player) wait(s step) {
 		p.nowMs++
 		time.Sleep(time.Until(start.Add(time.Duration(p.nowMs-fromMs) * time.Millisecond)))
 		p.sendLoads()
-		if p.plan.disturbs && p.nowMs%writebackCheckMs == 0 {
+		if p.plan.cutsPower && p.nowMs%writebackCheckMs == 0 {
 			p.writeBack()
 		}
 	}
-	if p.awaitNodes() { // give what follows from a start its time, too
+	if p.plan.onlyAsks { // its consumers would work on in the extra time
+		return
+	}
+	started := p.awaitNodes()
+	if started { // give what follows from a start its time, too
 		time.Sleep(time.Duration(min(s.NowMs-fromMs, 500)) * time.Millisecond)
 	}
 }

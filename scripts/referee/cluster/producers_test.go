@@ -44,6 +44,16 @@ func (p *player) producer(s step) {
 	p.call(command{Op: "producer", Client: p.producers[name], Settings: settings})
 }
 
+// killProducer cuts a producer off before it closes, so that it sends nothing more.
+func (p *player) killProducer(name string) {
+	id := p.producers[name]
+	p.call(command{Op: "events"})
+	p.proxy.update(func() { delete(p.proxy.clients, id) })
+	p.call(command{Op: "abort", Client: id})
+	delete(p.producers, name)
+	p.loads = slices.DeleteFunc(p.loads, func(l *load) bool { return l.from == name })
+}
+
 // sender returns the name of a step's producer, and starts the default one if it is needed.
 func (p *player) sender(s step) string {
 	name := cmp.Or(s.options["--from"], p.current, "app")
@@ -62,7 +72,7 @@ func (p *player) newRecord(from, topic string, key, value []byte) *record {
 
 func (p *player) send(s step) {
 	from := p.sender(s)
-	p.lastSend, p.election = nil, ""
+	p.lastSend, p.adminResult = nil, ""
 	for _, arg := range s.args {
 		if s.name == "delete" {
 			arg += "=null"
@@ -202,8 +212,8 @@ func (p *player) slowestAck(s step) any {
 }
 
 func (p *player) lastError(s step) any {
-	if p.election != "" {
-		return p.election
+	if p.adminResult != "" {
+		return p.adminResult
 	}
 	for _, r := range p.lastSend {
 		if r.callback == nil {

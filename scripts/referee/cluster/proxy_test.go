@@ -35,6 +35,12 @@ func (x *proxy) update(change func()) {
 	change()
 }
 
+func (x *proxy) isAlive(clientID string) bool {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return x.clients[clientID] != ""
+}
+
 // rule is a fault rule, as in site/docs/faults.md.
 type rule struct {
 	api, client               string
@@ -113,6 +119,9 @@ func (p *player) fault(s step) {
 func (x *proxy) intercept(_ int32, clientID string, req kmsg.Request) (f realkafka.Fault) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	if strings.HasPrefix(clientID, toolClientPrefix) {
+		return f
+	}
 	name, alive := x.clients[clientID]
 	if !alive {
 		return realkafka.Fault{DropRequest: true}

@@ -54,10 +54,15 @@ func (h *history) add(format string, args ...any) {
 	}
 }
 
-// ask returns our engine's value for an expectation: the guess, or else what its failure names.
+// ask returns our engine's value for an expectation.
 func (h *history) ask(name, guess string) string {
 	text, err := h.engine.Run("expect " + name + "=" + guess)
 	must(h.t, err)
+	return actualValue(text, guess)
+}
+
+// actualValue returns the value that an expect command's failure names, or else its guess.
+func actualValue(text, guess string) string {
 	if _, got, failed := strings.Cut(text, ", got "); failed {
 		return strings.TrimSpace(got)
 	}
@@ -126,18 +131,26 @@ func (h *history) settle(seconds int) {
 	}
 }
 
-func TestRandomHistoriesHoldOnKafka(t *testing.T) {
+// chosenSeeds returns the seeds that CLUSTER_SEEDS names.
+func chosenSeeds(t *testing.T) (chosen []uint64) {
 	seeds := strings.Split(os.Getenv("CLUSTER_SEEDS"), "..")
-	if !referee.Live() || seeds[0] == "" {
-		t.Skip("set REAL_KAFKA=1, and CLUSTER_SEEDS to a seed or a range such as 1..20")
-	}
 	first, firstErr := strconv.ParseUint(seeds[0], 10, 63)
 	last, lastErr := strconv.ParseUint(seeds[len(seeds)-1], 10, 63)
 	if firstErr != nil || lastErr != nil || last < first {
 		t.Fatal("CLUSTER_SEEDS must be a seed, or a range such as 1..20")
 	}
-	kafka := &servers{t: t}
 	for seed := first; seed <= last; seed++ {
+		chosen = append(chosen, seed)
+	}
+	return chosen
+}
+
+func TestRandomHistoriesHoldOnKafka(t *testing.T) {
+	if !referee.Live() || os.Getenv("CLUSTER_SEEDS") == "" {
+		t.Skip("set REAL_KAFKA=1, and CLUSTER_SEEDS to a seed or a range such as 1..20")
+	}
+	kafka := &servers{t: t}
+	for _, seed := range chosenSeeds(t) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			script := randomHistory(t, seed)
 			p, _ := prepare(t, script)
