@@ -79,10 +79,6 @@ func (w *Writer) showConsumers() {
 
 func (w *Writer) showOffsets(disk Disk) error {
 	w.printCoordinator()
-	leader := w.model.OffsetsLog.Leader
-	if w.model.HostsGroups() && (leader == nil || leader.IsDefunct()) {
-		return nil
-	}
 	all, err := disk.OffsetsLog()
 	if len(all) == 0 {
 		w.print("offsets", noCommits)
