@@ -106,7 +106,7 @@ func TestTheCleanerDoesNotFollowTheRetentionInterval(t *testing.T) {
 	}{
 		{meta.Settings{}, TaskIntervals{15_000, 5000, 300_000, 15_000, 600_000}},
 		{meta.Settings{ReplicaLagTimeMaxMs: 1, CleanIntervalMs: 2000},
-			TaskIntervals{1, 5000, 2000, 2000, 600_000}},
+			TaskIntervals{1, 5000, 2000, 15_000, 600_000}},
 	} {
 		if got := IntervalsFor(&test.settings); got != test.want {
 			t.Errorf("got %+v, want %+v", got, test.want)
