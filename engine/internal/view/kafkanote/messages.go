@@ -59,8 +59,8 @@ var (
 	}
 	offsetsNeverExpire = message{
 		id: "offsets-never-expire",
-		en: "Group {0} still has its offsets after more than seven idle days. Kafka would have deleted them, " +
-			"and auto.offset.reset would decide where to start. To see that, add " +
+		en: "Group {0} still has its offsets after more than seven idle days. Kafka would have " +
+			"deleted them, and auto.offset.reset would decide where to start. To see that, add " +
 			"offsets.retention.minutes=10080 to config.",
 		th: "group {0} ยังมี offset อยู่ทั้งที่ไม่ได้ใช้งานมาเกิน 7 วัน ถ้าเป็น Kafka จะลบทิ้งไปแล้ว " +
 			"และเริ่มอ่านตาม auto.offset.reset ลองได้โดยเพิ่ม offsets.retention.minutes=10080 ใน config",

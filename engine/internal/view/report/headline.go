@@ -191,7 +191,8 @@ func (h *Headlines) At(nowMs int64, backlogs model.Backlogs) Headline {
 		h.coordinatorDown(), h.withCommits(h.outage()))
 	readProblem := cmp.Or(h.heldUpCommits(), h.stuckConsumer(), h.pollOverrun(), h.zombieReader(),
 		h.risingLag(now), h.rebalance(), h.undiscoveredPartition())
-	aftermath := cmp.Or(harm, h.slowBroker(), h.rejoining(), h.withCoordinatorGap(h.outcome(now)), h.absence())
+	aftermath := cmp.Or(harm, h.slowBroker(), h.rejoining(), h.withCoordinatorGap(h.outcome(now)),
+		h.absence())
 	routine := cmp.Or(h.formingGroup(), h.backlog(now), h.idleRetention(nowMs), h.keepingUp(now),
 		h.calm(nowMs))
 	chosen := cmp.Or(newHarm, writeProblem, readProblem, aftermath, routine)
