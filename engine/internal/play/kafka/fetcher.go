@@ -32,8 +32,7 @@ func newFetcher(l *Loop) *fetcher { return &fetcher{loop: l, isFetching: map[*Br
 // Source: AbstractFetch.prepareFetchRequests and OffsetFetcher, 4.1.0.
 func (f *fetcher) sendRequests() {
 	l := f.loop
-	// Without a coordinator, a member's poll does not get as far as updating its positions.
-	mayQuery := !l.IsMember || !l.link.isLost()
+	mayQuery := l.mayUpdatePositions()
 	for _, to := range l.cluster.brokers {
 		mayFetch := !f.isFetching[to] && !f.hasBufferedFor(to)
 		var validations, resets, fetches []*meta.Partition

@@ -87,6 +87,22 @@ func TestClosingAConsumerOfAHostedGroup(t *testing.T) {
 	})
 }
 
+func TestAPollLooksAfterTheGroupFirst(t *testing.T) {
+	playAll(t, map[string]string{
+		"each poll spends its timeout on the search": oneCopy +
+			"consumer ann --group g max.poll.records=1; wait 5s; stop C; wait 5s; send a b c d e;" +
+			"wait 250ms; expect processed=a,b,c",
+		"a new leader is not followed without a coordinator": oneCopy +
+			"topic orders min.insync.replicas=1;" + autoCommitting +
+			"stop C; wait 5s; stop A; send b; wait 20s; expect acknowledged=a,b processed=a;" +
+			"restart C; wait 5s; expect processed=a,b",
+		"nor during a rebalance": threeCopies +
+			"config partition.assignment.strategy=cooperative-sticky;" + autoCommitting +
+			"consumer bob --group g; wait 5s; kill bob; consumer cat --group g; wait 5s; stop A; send b;" +
+			"wait 20s; expect --group g processed=a; wait 25s; expect --group g processed=a,b",
+	})
+}
+
 func TestCommitSyncThrowsEachMinuteWithoutACoordinator(t *testing.T) {
 	script := oneCopy + committingSync + "stop C; wait 3s; load 1/s; wait 150s"
 	var thrownMs []int64

@@ -39,7 +39,8 @@ type Loop struct {
 	hasEnded bool
 
 	// The application.
-	isInPoll         bool  // it has no records, and waits for some
+	isInPoll         bool // it has no records, and waits for some
+	pollStartMs      int64
 	blockedUntilMs   int64 // until then, it waits for the coordinator
 	workDone         int64 // on the records that are still in Polled: see workPerRecord
 	workUpdatedMs    int64 // the time up to which workDone is counted
@@ -248,6 +249,9 @@ func (l *Loop) processRecords() (progressed bool) {
 // poll is one pass through the consumer's poll(). If a stage may have blocked the application, or
 // changed what the earlier stages have to do, the pass ends there and the next begins at the top.
 func (l *Loop) poll() (progressed bool) {
+	if !l.isInPoll {
+		l.pollStartMs = l.cluster.NowMs()
+	}
 	l.isInPoll = true
 	l.LastPollMs = l.cluster.NowMs()
 
@@ -257,7 +261,7 @@ func (l *Loop) poll() (progressed bool) {
 	}
 	if l.IsMember {
 		progressed = l.stepRebalance()
-		if progressed || l.isAboutToRevoke() {
+		if progressed || l.isAboutToRevoke() || l.searchesFirst() {
 			return progressed
 		}
 	}

@@ -75,6 +75,14 @@ func (l *Loop) returnsRecordsFirst() bool {
 		assignor.IsCooperative(l.Settings.Assignor) && l.fetcher.hasRecords()
 }
 
+// searchesFirst reports whether the poll is looking for the coordinator. It returns records only when
+// it has found one, or its timeout has passed.
+//
+// Source: ConsumerCoordinator.coordinatorUnknownAndUnreadySync, 4.1.0.
+func (l *Loop) searchesFirst() bool {
+	return l.link.isLost() && !l.wakeup.dueOrSchedule(l.pollStartMs+pollTimeoutMs)
+}
+
 // isAboutToRevoke reports whether an eager member waits for the auto-commit before its join. It
 // takes no more records then, since that commit would not cover them.
 //

@@ -134,11 +134,24 @@ func (l *Loop) updatePositions() (progressed bool) {
 	case fetch != nil && fetch.hasEnded:
 		l.initPositions()
 		return true
-	case fetch == nil && missing != nil && l.mayAskCoordinator():
+	case fetch == nil && missing != nil && l.mayUpdatePositions() && l.mayAskCoordinator():
 		l.fetchOffsets(missing)
 		return true
 	}
 	return false
+}
+
+// mayUpdatePositions reports whether a poll gets as far as asking for positions, or validating them
+// with a new leader. A member's does not without a coordinator, or during a rebalance.
+//
+// Source: ClassicKafkaConsumer.updateAssignmentMetadataIfNeeded, 4.1.0.
+//
+// Differs from Kafka: it always does with a coordinator outside the brokers, as released.
+func (l *Loop) mayUpdatePositions() bool {
+	if !l.IsMember || !l.cluster.HostsGroups() {
+		return true
+	}
+	return !l.link.isLost() && l.Member.JoinReason == ""
 }
 
 // offsetFetch is an OffsetFetch request, and then its outcome.
