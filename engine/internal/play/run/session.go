@@ -79,6 +79,9 @@ type Session struct {
 
 	beforeLast  senders // before the last command
 	hasRunLimit bool    // see WithinRunLimit
+
+	// earlierKafkaNotes counts those before the last step, which keeps its own when it is amended.
+	earlierKafkaNotes int
 }
 
 // New returns a session in which nothing has happened yet.
@@ -188,6 +191,7 @@ func (s *Session) Run(c *command) *Error {
 
 func (s *Session) begin(c *command) {
 	s.beforeLast = s.countSenders()
+	s.earlierKafkaNotes = len(s.KafkaNotes)
 	s.ahead.read(c)
 	if s.options.Story || s.options.Goal != "" {
 		s.commands = append(s.commands, c)
@@ -299,10 +303,12 @@ func (s *Session) checkLimits(c *command) *Error {
 
 // addKafkaNotes gives the step those that its command has led to.
 func (s *Session) addKafkaNotes(c *command) {
-	var all jsonenc.List
 	for _, n := range s.watcher.EndStep() {
 		s.KafkaNotes = append(s.KafkaNotes,
 			KafkaNote{syntax.Note{Line: c.Line, Column: c.Column, Message: n.Message}, n.ID})
+	}
+	var all jsonenc.List
+	for _, n := range s.KafkaNotes[s.earlierKafkaNotes:] {
 		all = append(all, jsonenc.Object{"id", n.ID, "message", n.Message})
 	}
 	if all != nil {
