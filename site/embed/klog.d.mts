@@ -1067,6 +1067,8 @@ export interface StoryTables {
   /** In Kafka mode: the producers. The id is the actor's. */
   senders: {
     actor: string;
+    /** True if it is the part of a consumer that writes to the dead-letter topic. */
+    sendsDeadLetters?: boolean;
     /** The records a second of its loads. */
     rate: number;
     /** Its waiting records. `blocked` ones are in no batch, for lack of memory or metadata. */

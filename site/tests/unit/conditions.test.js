@@ -73,3 +73,11 @@ test("the records that die with their producer are never called acked", async ()
   const wait = new RunHistory(recording).finishedWaitAt("producer:till", Infinity);
   assert.equal(wait.hasFailure, true);
 });
+
+test("the overview has no card for the producer of a consumer's dead letters", async () => {
+  const recording = await record(`config mode=kafka\ntopic orders-dlt\nproducer till
+    consumer k1 --fail-on egg --on-error dead-letter\nwait 1s\nsend egg\nwait 2s`);
+  const ids = draw(Overview, recording).actors.map(({ within }) => within.actor);
+  assert.equal(recording.stateAt(Infinity).totals.get("all").deadLettered, 1);
+  assert.deepEqual(ids.filter((id) => id.startsWith("producer:")), ["producer:till"]);
+});

@@ -9,6 +9,8 @@ import { icon } from "../stage/marks.js";
 
 /** With more scopes than this, the panel shows one at a time. */
 const MAX_SCOPES_AT_ONCE = 2;
+/** A menu with a longer choice leaves too little room for its label. */
+const MAX_SHORT_CHOICE = 12;
 
 export class Settings {
   /** @param {Playground} playground */
@@ -126,7 +128,8 @@ export class Settings {
     };
     const meaning = offBy ? t("cluster.settings.off-by", { name: offBy })
       : t(`cluster.settings.about.${name}`);
-    return [h("label", { class: "field" },
+    const isLong = choices.some(({ length }) => length > MAX_SHORT_CHOICE);
+    return [h("label", { class: isLong ? "field long" : "field" },
       h("span", null, h("span", CODE, name), " ", h("small", { class: offBy && "off" }, meaning)),
       h("select", { value: pending?.value ?? value, disabled: isLocked, onchange },
         choices.map((choice) => h("option", { value: choice }, choice)))),

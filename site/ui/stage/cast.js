@@ -81,6 +81,10 @@ export class Cast {
     this.topics = new Set();
     /** @type {string[]} */
     this.producers = [];
+    /** @private @type {Set<string>} */
+    this.deadLetterProducers = new Set();
+    /** @type {string[]} the producers, without those that send a consumer's dead letters */
+    this.sources = [];
     /** @type {string[]} */
     this.brokers = [];
     /** @type {string[]} */
@@ -144,6 +148,7 @@ export class Cast {
     const named = (/** @type {string} */ role) =>
       [...this.actors.values()].filter((actor) => actor.role === role).map(({ id }) => id);
     this.producers = named("producer");
+    this.sources = this.producers.filter((id) => !this.deadLetterProducers.has(id));
     this.brokers = named("broker");
     this.consumers = named("consumer");
     this.coordinator = named("coordinator")[0] ?? "";
@@ -207,6 +212,7 @@ export class Cast {
       this.busy.add(topicOf(set.partition));
     }
     if (table === "producers") this.transactional.add(id);
+    if (table === "senders" && set.sendsDeadLetters) this.deadLetterProducers.add(id);
     if (table === "assignments" && set.partition) {
       this.read.set(set.partition, new Set(this.read.get(set.partition)).add(set.group ?? ""));
     }

@@ -70,7 +70,7 @@ func setOnError(script, action string) string {
 			edited = append(edited, line)
 			continue
 		}
-		topic := topicOf(line.Command) + "-dlt"
+		topic := topicOf(line.Command) + event.DeadLetterSuffix
 		if action == "dead-letter" && !createsTopic(edited, topic) {
 			edited = append(edited, syntax.Lines("topic "+topic+" partitions=1")...)
 		}

@@ -28,7 +28,7 @@ const SOFT = /** @type {const} */ ({ colour: "soft", anchor: "start" });
  *   { mark: Child, x: number, w: number }}
  */
 function portraitOf({ cast, icons }, id, box, besideName = 0) {
-  const needed = Math.max(cast.producers.includes(id) ? 60 : 112,
+  const needed = Math.max(cast.sources.includes(id) ? 60 : 112,
     measure(cast.nameOf(id), 15, 700) / SQUEEZE + 6 + besideName);
   const size = box.h >= 46 && box.w - 40 >= needed ? 40 : Math.min(box.h - 2, 26);
   if (box.w - size < needed || box.h < 20) return { ...box, mark: null };
@@ -200,7 +200,7 @@ export function wireOf({ layout, rows, members }, client, partition) {
 /** @param {Scene} scene */
 export function sendingView(scene) {
   const { cast, layout, rows } = scene;
-  const wires = cast.producers.flatMap((id) =>
+  const wires = cast.sources.flatMap((id) =>
     [...rows.keys()].map((partition) => wireOf(scene, id, partition)));
   const reachesRows = layout.isWide || layout.portraits.size > 0;
   return h("g", null, reachesRows ? wires.map((wire) => wire && line(wire, "line", 1.2))

@@ -33,8 +33,6 @@ const ICONS = { "plug": "restart", "isolate-controller": "fenced", "consumer-set
 /** @type {Record<string, string>} what has brought a broker down */
 const CAUSES = { stopped: "stop", killed: "kill", off: "crash" };
 const ITEM_WIDTH = 224;
-/** A menu covers the rest of a button that is taller than this, such as a group's. */
-const MAX_DROP = 60;
 
 const iconOf = (/** @type {Choice} */ { name }) => icon(ICONS[name] ?? controlOf(name).icon);
 
@@ -70,7 +68,7 @@ export function slotsOf(controls, broker, { trouble = "", isolated, isAlone }) {
  * @type {(layout: Scene["layout"], opener: Box, count: number) => Box}
  */
 function menuBox({ width, height }, opener, count) {
-  const below = opener.y + Math.min(opener.h, MAX_DROP);
+  const below = opener.y + opener.h;
   const columns = count * TARGET + 4 > Math.max(height - below, opener.y) && count > 1 ? 2 : 1;
   const w = Math.min(columns * ITEM_WIDTH, width - 8);
   const tall = Math.min(Math.ceil(count / columns) * TARGET + 2, height - 4);

@@ -156,7 +156,7 @@ function columnsOf(cast, hasGroups, width, faults) {
   const longest = Math.max(...cast.partitions.map((id) => measure(cast.labelOf(id), 12, 700)));
   const margin = width < 360 ? 4 : width < 800 ? 8 : 12;
   const tag = Math.min(clamp(longest + 22, 56, 110), width - 2 * margin - n * (TARGET + 3));
-  const sides = [cast.producers.length > 0 ? PRODUCER_WIDTH : 0, hasGroups ? GROUP_WIDTH : 0];
+  const sides = [cast.sources.length > 0 ? PRODUCER_WIDTH : 0, hasGroups ? GROUP_WIDTH : 0];
   const [left = 0, right = 0] = sides;
   const wires = sides.filter(Boolean).length;
   const room = width - 2 * margin - tag;
@@ -205,8 +205,8 @@ export function arrange(cast, needs, width, room) {
     : count * row;
 
   const across = { x: margin, w: width - 2 * margin };
-  const form = !isWide ? "strip" : isCompact || cast.producers.length > 1 ? "small" : "large";
-  const producersAt = (/** @type {number} */ top) => stack(cast.producers, top, (_, y) =>
+  const form = !isWide ? "strip" : isCompact || cast.sources.length > 1 ? "small" : "large";
+  const producersAt = (/** @type {number} */ top) => stack(cast.sources, top, (_, y) =>
     producerAt(needs, form, { ...across, y, ...isWide && { w: PRODUCER_WIDTH } }));
   const groupsAt = (/** @type {number} */ top, h = 0) => stack(names, top, (name, y) =>
     groupAt(cast, needs, name, { ...across, y, h,

@@ -66,7 +66,7 @@ export function fitsLesson(cast, needs, width) {
   const { pitch, sizes } = columnsOf(cast, width);
   return !hasClientControls && pitch - sizes.gap >= MIN_CARD_WIDTH
     && cast.topics.size === 1 && cast.partitions.length <= MAX_FULL_ROWS
-    && cast.producers.length <= MAX_PRODUCERS
+    && cast.sources.length <= MAX_PRODUCERS
     && cast.groups.size <= 1 && cast.consumers.length <= MAX_CONSUMERS;
 }
 
@@ -78,7 +78,7 @@ export function fitsLesson(cast, needs, width) {
  * @param {number} width
  * @param {number} height
  */
-function portraitsBeside({ producers, consumers }, grid, width, height) {
+function portraitsBeside({ sources: producers, consumers }, grid, width, height) {
   /** @type {Map<string, Portrait>} */
   const portraits = new Map();
   const inset = (grid.x - PRODUCER_COLUMN.whole) / 2 + 4;
@@ -113,7 +113,7 @@ function portraitsBeside({ producers, consumers }, grid, width, height) {
  * @param {Cast} cast
  * @param {number} width
  */
-function portraitsAbove({ producers, consumers }, width) {
+function portraitsAbove({ sources: producers, consumers }, width) {
   /** @type {Map<string, Portrait>} */
   const portraits = new Map();
   const consumerX = width - TARGET - 8 - consumers.length * WIRE_PITCH;
@@ -143,7 +143,7 @@ function portraitsAbove({ producers, consumers }, width) {
  * @returns {Layout}
  */
 export function arrangeLesson(cast, needs, width, room) {
-  const { brokers, partitions, producers, consumers } = cast;
+  const { brokers, partitions, sources: producers, consumers } = cast;
   const { isWide, sizes, pitch, x, w } = columnsOf(cast, width);
   const { tag, gap, head, margin } = sizes;
   const tagRoom = needs.hasCoordinator ? TAG_HEIGHT : 0;

@@ -141,7 +141,7 @@ export class Overview extends Canvas {
     story.history.catchUp();
     const needs = needsOf(story, frame);
     return this.keep("needs", [...Object.values(needs),
-      `${[cast.partitions, cast.producers, ...cast.groups]}`], () => needs);
+      `${[cast.partitions, cast.sources, ...cast.groups]}`], () => needs);
   }
 
   /**
