@@ -160,6 +160,7 @@ func (gr *gaugeRows) showTotals(e *entry) {
 		limit := p.Settings.BufferMemory
 		gr.tables.show(e, row{"senders", producerRow(p)},
 			"actor", producerRow(p),
+			"sendsDeadLetters", p.SendsDeadLetters,
 			"rate", rateOf(p.LoadOn(gr.model.Topics)),
 			"buffered", b.Batched[model.Filling]+b.Batched[model.Filled],
 			"inFlight", b.Batched[model.InFlight],
