@@ -26,7 +26,8 @@ type (
 		Source   controller.Source // of the leader, if that is new
 	}
 
-	// ElectionRefused is the error of an election that the operator has asked for.
+	// ElectionRefused is the error of an election that the operator has asked for. Without
+	// a partition, the Event is about the offsets log.
 	ElectionRefused struct {
 		Unclean bool
 		Err     kerr.Code

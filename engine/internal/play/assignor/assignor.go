@@ -24,7 +24,8 @@ const (
 var Names = []string{Range, RoundRobin, CooperativeSticky}
 
 // IsCooperative reports whether a member keeps its partitions while the group rebalances. That
-// needs all of its assignors, which commas separate, to be cooperative, whichever the group chooses.
+// needs all of its assignors, which commas separate, to be cooperative, whichever the group
+// chooses.
 func IsCooperative(names string) bool {
 	for name := range strings.SplitSeq(names, ",") {
 		if name != CooperativeSticky {

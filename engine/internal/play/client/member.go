@@ -112,7 +112,8 @@ func (m *Member) IsStillIn(generation int32) bool {
 	return m.InGeneration() && m.Generation == generation
 }
 
-// knowsOfRebalance reports whether REBALANCE_IN_PROGRESS would leave the member's plans as they are.
+// knowsOfRebalance reports whether REBALANCE_IN_PROGRESS would leave the member's plans as they
+// are.
 func (m *Member) knowsOfRebalance() bool {
 	if m.isBusyWithAssignmentPending() {
 		return m.mustJoinAgain

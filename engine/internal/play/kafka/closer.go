@@ -10,14 +10,15 @@ import (
 // closeTimeoutMs is the longest that the Java consumer's close() takes by default.
 const closeTimeoutMs = 30_000
 
-// closer delivers the last commit and the LeaveGroup of a consumer whose group lives on the brokers.
-// In a healthy cluster that takes no time, so that a script's next command finds the consumer gone.
-// Otherwise it keeps trying after the consumer has ended, for as long as close() would.
+// closer delivers the last commit and the LeaveGroup of a consumer whose group lives on the
+// brokers. In a healthy cluster that takes no time, so that a script's next command finds the
+// consumer gone. Otherwise it keeps trying after the consumer has ended, for as long as close()
+// would.
 //
 // Source: ConsumerCoordinator.close and AbstractCoordinator.close, 4.1.0.
 //
-// Differs from Kafka: it always finds a coordinator that runs, and does not repeat a commit that the
-// coordinator has received.
+// Differs from Kafka: it always finds a coordinator that runs, and does not repeat a commit that
+// the coordinator has received.
 type closer struct {
 	loop          *Loop
 	conn          *connection // that the consumer had to its coordinator, or nil

@@ -121,8 +121,13 @@ func (c *Cluster) ElectLeader(p *meta.Partition, unclean bool) kerr.Code {
 		code = c.controller.Elect(p, unclean)
 		c.controller.publish()
 	}
-	if code != kerr.None {
-		c.Emit(p, event.ElectionRefused{Unclean: unclean, Err: code})
+	refused := event.ElectionRefused{Unclean: unclean, Err: code}
+	switch {
+	case code == kerr.None:
+	case p.IsOffsetsLog():
+		c.Emit(nil, refused)
+	default:
+		c.Emit(p, refused)
 	}
 	return code
 }

@@ -1,6 +1,10 @@
 package kafka_test
 
-import "testing"
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
 
 // playWithEitherCoordinator plays scripts with the coordinator outside the brokers, and on them.
 func playWithEitherCoordinator(t *testing.T, scripts map[string]string) {
@@ -36,6 +40,18 @@ func TestAssignorLists(t *testing.T) {
 			"expect members=ann,bob assigned-count=2",
 		"the favourite wins": "config partition.assignment.strategy=roundrobin,range;" + first +
 			"consumer bob --group g; wait 5s; expect assigned=1,3",
+	})
+}
+
+func TestTheLargestGroupHasRoomForAllAssignors(t *testing.T) {
+	topic := strings.Repeat("t", 32)
+	script := "config partition.assignment.strategy=range,roundrobin,cooperative-sticky; topic " + topic
+	for run := range 36 { // a new run kills the last of its name, which stays in the group
+		script += fmt.Sprintf("; consumer c%031d --group g --instance i%031d --topic %s; wait 10ms",
+			run%12, run, topic)
+	}
+	playWithEitherCoordinator(t, map[string]string{
+		"36 members": script + "; expect members-count=36; wait 2m; expect group-state=Stable",
 	})
 }
 

@@ -65,9 +65,10 @@ func (l *Loop) stepRebalance() (progressed bool) {
 	return l.handleGroupResponse()
 }
 
-// returnsRecordsFirst reports whether this poll has sent a request for a rebalance, and has buffered
-// records. It returns them instead of waiting for the response, so each round trip of a cooperative
-// rebalance costs the time for one poll's records. That is nothing if the work takes no time.
+// returnsRecordsFirst reports whether this poll has sent a request for a rebalance, and has
+// buffered records. It returns them instead of waiting for the response, so each round trip of a
+// cooperative rebalance costs the time for one poll's records. That is nothing if the work takes no
+// time.
 //
 // Source: ClassicKafkaConsumer.poll, which joins with a timeout of 0, 4.1.0.
 func (l *Loop) returnsRecordsFirst() bool {
@@ -75,8 +76,8 @@ func (l *Loop) returnsRecordsFirst() bool {
 		assignor.IsCooperative(l.Settings.Assignor) && l.fetcher.hasRecords()
 }
 
-// searchesFirst reports whether the poll is looking for the coordinator. It returns records only when
-// it has found one, or its timeout has passed.
+// searchesFirst reports whether the poll is looking for the coordinator. It returns records only
+// when it has found one, or its timeout has passed.
 //
 // Source: ConsumerCoordinator.coordinatorUnknownAndUnreadySync, 4.1.0.
 func (l *Loop) searchesFirst() bool {

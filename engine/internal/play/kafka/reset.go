@@ -74,8 +74,8 @@ func (c *Cluster) checkReset(groupName string) (group.State, kerr.Code) {
 	return "", kerr.None
 }
 
-// canReplicateOffsets reports whether the coordinator's broker reaches enough in-sync replicas for a
-// commit to succeed, if only after the ISR has shrunk.
+// canReplicateOffsets reports whether the coordinator's broker reaches enough in-sync replicas for
+// a commit to succeed, if only after the ISR has shrunk.
 func (c *Cluster) canReplicateOffsets() bool {
 	log := c.OffsetsLog()
 	leader := c.brokers[c.Coordinator().Node.ID]

@@ -109,7 +109,9 @@ func (s *Sender) Killed() bool { return s.isKilled }
 func (s *Sender) takesRecords() bool { return !s.isKilled && !s.producer.Replaced }
 
 // isIdle reports whether no more callbacks are to come.
-func (s *Sender) isIdle() bool { return s.isKilled || len(s.incomplete) == 0 && len(s.pending) == 0 }
+func (s *Sender) isIdle() bool {
+	return s.isKilled || len(s.incomplete) == 0 && len(s.pending) == 0
+}
 
 func (s *Sender) reportIfIdle() {
 	if s.onIdle != nil && s.isIdle() {

@@ -26,7 +26,9 @@ func (m *memberIDs) newID(string) string {
 	return m.latest
 }
 
-func (m *memberIDs) share(id string) event.Share { return event.Share{ID: id, Member: m.owners[id]} }
+func (m *memberIDs) share(id string) event.Share {
+	return event.Share{ID: id, Member: m.owners[id]}
+}
 
 // Shares returns a group's members by id, with their assignments.
 func (c *Cluster) Shares(members []group.Member) (all []event.Share) {

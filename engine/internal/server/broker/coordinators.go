@@ -42,13 +42,17 @@ func errInternal(topic string) error {
 // In a scenario a segment is small, so that compaction keeps the log short.
 const scenarioSegmentBytes = 16 << 10
 
+// scenarioGroupBytes has room for as many members as a script can have, each with all assignors.
+// The group's record still fits into a segment, because it has only the chosen assignor.
+const scenarioGroupBytes = 22 << 10
+
 func anyPartition(group.Partition) bool { return true }
 
 // OpenCoordinator starts a coordinator that is a broker of its own, with its log in the root of
 // fsys. It takes a commit in any partition.
 func OpenCoordinator(fsys vfs.FS, nowMs func() int64, settings group.Settings,
 	hooks GroupHooks) (*Coordinator, error) {
-	settings.MaxGroupBytes = scenarioSegmentBytes * 3 / 4
+	settings.MaxGroupBytes = scenarioGroupBytes
 	cluster := meta.NewCluster(meta.Settings{
 		SegmentBytes: scenarioSegmentBytes,
 		Compacts:     true,

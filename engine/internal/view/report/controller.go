@@ -32,7 +32,7 @@ func (r *Reporter) observeController(p *model.Partition, what any) {
 		switch {
 		case r.model.ControllerDown:
 			why = r.say("the controller is down", "ติดต่อ controller ไม่ได้")
-		case what.Unclean && !p.Leaderless:
+		case what.Unclean && what.Err == kerr.ElectionNotNeeded:
 			why = r.say("there is a leader already", "มี leader อยู่แล้ว")
 		case what.Err == kerr.ElectionNotNeeded:
 			why = r.say("the preferred replica leads already", " preferred replica เป็น leader อยู่แล้ว")
@@ -41,6 +41,11 @@ func (r *Reporter) observeController(p *model.Partition, what any) {
 				" preferred replica ดับอยู่หรืออยู่นอก ISR")
 		}
 		name := fault.CodeName(what.Err)
+		if p == nil {
+			r.tell("refuse", "No election for {5}: {3} ({4}).", "ไม่มีการเลือก leader ของ {5} เพราะ{3} ({4})",
+				why, name, event.OffsetsDir).Error = name
+			return
+		}
 		r.tell("refuse", "No election for {1}: {3} ({4}).", "ไม่มีการเลือก leader ของ {1} เพราะ{3} ({4})",
 			why, name).Error = name
 	}
