@@ -148,7 +148,7 @@ func (f *fetcher) sendFetch(to *Broker, partitions []*meta.Partition) {
 				MaxWaitMs:     fetchMaxWaitMs,
 			},
 		}
-		if l.errorHandler.isRetrying(p, part.Offset) {
+		if l.errorHandler.isStuckIn(p) {
 			// It needs one batch, since the backlog behind that would be dropped again each second. A
 			// broker exceeds such a limit only for the first partition that has records.
 			part.MaxBytes = 1

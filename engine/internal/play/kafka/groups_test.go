@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/run"
 )
 
 // playWithEitherCoordinator plays scripts with the coordinator outside the brokers, and on them.
@@ -109,4 +112,21 @@ func TestARecordThatFails(t *testing.T) {
 		"may be a tombstone": "send k=a; delete k; send k=b; consumer ann --fail-on null; wait 5s;" +
 			"expect processed=a position=1",
 	})
+}
+
+func TestRetryingARecordDoesNotFetchItsBacklogAgain(t *testing.T) {
+	attempts := 0
+	for _, e := range loopEvents(t, "consumer ann --fail-on n1; load 5/s; wait 10s", run.Options{}) {
+		switch what := e.What.(type) {
+		case event.ProcessingFailed:
+			attempts = what.Attempt
+		case event.Message:
+			if fetch, ok := what.Body.(event.Fetch); ok && len(fetch.Batches) > 1 {
+				t.Fatalf("after %d attempts, a fetch returns %d batches", attempts, len(fetch.Batches))
+			}
+		}
+	}
+	if attempts != 10 {
+		t.Errorf("got %d attempts, want one each second", attempts)
+	}
 }

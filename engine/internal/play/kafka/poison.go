@@ -112,6 +112,20 @@ func (h *errorHandler) isRetrying(p *meta.Partition, offset int64) bool {
 	return ok && last.offset == offset
 }
 
+// isStuckIn reports whether the next record that the application takes up in a partition is such a
+// record.
+func (h *errorHandler) isStuckIn(p *meta.Partition) bool {
+	if len(h.failures) == 0 {
+		return false
+	}
+	for _, at := range h.origins {
+		if at.partition == p {
+			return h.isRetrying(p, at.offset)
+		}
+	}
+	return h.isRetrying(p, h.loop.Positions[p])
+}
+
 // seekBack drops the polled records of a partition, returns to an offset, and pauses the partition.
 func (h *errorHandler) seekBack(to origin) {
 	l := h.loop
