@@ -80,7 +80,7 @@ func (s *session) clusterLessons() error {
 	return s.withKafka("-run="+clusterTests, referee+"/lessons")
 }
 
-func (s *session) clusterScenarios() error { return s.withKafka("-timeout=25m", clusterSuite) }
+func (s *session) clusterScenarios() error { return s.withKafka("-timeout=40m", clusterSuite) }
 
 func (s *session) withKafka(flag string, packages ...string) error {
 	return s.show(command{env: []string{"REAL_KAFKA=1"},

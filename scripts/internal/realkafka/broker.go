@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net"
 	"path/filepath"
 	"slices"
 	"time"
@@ -62,7 +61,7 @@ func Start(o Options) (*Broker, error) {
 func freeAddrs(n int) ([]string, error) {
 	var addrs []string
 	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
+		l, err := listenOnNewPort()
 		if err != nil {
 			return nil, err
 		}

@@ -75,7 +75,7 @@ func StartCluster(o ClusterOptions) (*Cluster, error) {
 func (c *Cluster) configure() error {
 	const count = int(2*nodeCount - 1) // the controller has one listener
 	for range count {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
+		l, err := listenOnNewPort()
 		if err != nil {
 			return err
 		}

@@ -45,7 +45,11 @@ func (p *player) lastLeader(of *partition) int32 {
 	if state.Leader >= 0 {
 		return state.Leader
 	}
-	return slices.Concat(state.LastKnown, state.ISR)[0] // the latter without ELR
+	known := slices.Concat(state.LastKnown, state.ISR) // the latter without ELR
+	if len(known) == 0 {                               // a change of min.insync.replicas has cleared them
+		p.t.Fatalf("the controller has forgotten the last leader of %s: name a broker", of.topic)
+	}
+	return known[0]
 }
 
 func (p *player) log(id int32, of *partition) ([]*kgo.Record, int64) {

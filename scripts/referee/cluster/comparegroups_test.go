@@ -151,8 +151,9 @@ func TestRandomGroupsArePlayableAndHaveEveryChange_CI(t *testing.T) {
 		must(t, err)
 		all += script
 	}
-	for _, part := range []string{"stop C", "kill C", "crash C", "restart A", "restart B", "leave m",
-		"kill m", "consumer m4", "=cooperative-sticky", "=range", "--commit", "auto.commit"} {
+	parts := []string{"stop C", "kill C", "crash C", "restart A", "restart B", "leave m", "kill m",
+		"consumer m4", "=cooperative-sticky", "=range", "--commit", "auto.commit"}
+	for _, part := range parts {
 		if !strings.Contains(all, part) {
 			t.Errorf("no history has %q", part)
 		}

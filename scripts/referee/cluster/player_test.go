@@ -134,7 +134,7 @@ func (s *servers) restore(t *testing.T) {
 	}
 }
 
-// checkOffsetsDeleted returns an error while a broker still knows the previous script's groups' log.
+// checkOffsetsDeleted returns an error while a broker still knows the old offsets topic.
 func (s *servers) checkOffsetsDeleted(id int32) error {
 	_, err := s.kafka.HighWatermark(id, offsetsTopic, 0)
 	if errors.Is(err, kerr.UnknownTopicOrPartition) {

@@ -63,7 +63,9 @@ func newGroupHistory(seed uint64) *groupHistory {
 
 func (h *groupHistory) script() string { return strings.Join(h.lines, "\n") + "\n" }
 
-func (h *groupHistory) pick(choices ...string) string { return choices[h.random.IntN(len(choices))] }
+func (h *groupHistory) pick(choices ...string) string {
+	return choices[h.random.IntN(len(choices))]
+}
 
 func (h *groupHistory) add(format string, args ...any) {
 	h.lines = append(h.lines, fmt.Sprintf(format, args...))

@@ -165,7 +165,8 @@ final class ConsumerLoop extends Thread {
             "bootstrap.servers", command.settings().get("bootstrap.servers"));
         ByteArraySerializer bytes = new ByteArraySerializer();
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(settings, bytes, bytes)) {
-            producer.send(new ProducerRecord<>(topic, null, r.timestamp(), r.key(), r.value())).get();
+            var letter = new ProducerRecord<>(topic, null, r.timestamp(), r.key(), r.value());
+            producer.send(letter).get();
         }
     }
 
