@@ -36,7 +36,7 @@ test("clients are killed and started from their menus on a phone", async ({ page
   await press(TILL, "Start till");
   await expect(picture).toContainText("producer till: 3/s");
   await press(GROUP, "Kill kitchen1");
-  await expect(picture).toContainText("crashed");
+  await expect(picture).toContainText("kitchen1: group cooks; killed");
   await press(GROUP, "Start kitchen1");
   await expect(script).toHaveValue(/kill kitchen1\nconsumer kitchen1 --group cooks .*\n$/);
 });

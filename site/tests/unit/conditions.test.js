@@ -81,3 +81,16 @@ test("the overview has no card for the producer of a consumer's dead letters", a
   assert.equal(recording.stateAt(Infinity).totals.get("all").deadLettered, 1);
   assert.deepEqual(ids.filter((id) => id.startsWith("producer:")), ["producer:till"]);
 });
+
+test("a killed consumer stays in the overview, and one that has left does not", async () => {
+  const spokenAfter = async (lines) => draw(Overview, await record(START + lines)).spoken;
+  assert.match(await spokenAfter("kill k1\nwait 50s"), /k1: group cooks; killed/);
+  assert.doesNotMatch(await spokenAfter("kill k1\nconsumer k1 --group cooks\nleave k1"), /k1/);
+});
+
+test("the stage's coordinator names its broker, and is gone while that is down", async () => {
+  for (const [lines, title] of [["", "coordinator: C"], ["kill C", "no coordinator"]]) {
+    const { texts } = draw(Stage, await record(START + lines));
+    assert.equal(texts.find(({ within }) => within.actor === "coordinator:").name, title);
+  }
+});

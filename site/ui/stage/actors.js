@@ -2,7 +2,7 @@
 
 import { h } from "../dom.js";
 import { tileView } from "./clients.js";
-import { coordinatorOf } from "./conditions.js";
+import { coordinatorOf, hostedCoordinator } from "./conditions.js";
 import { middleOf } from "./geometry.js";
 import { lazyExtras } from "./lazy-extras.js";
 import { chip, chipOf, chipWidth, fitChip } from "./marks.js";
@@ -212,22 +212,23 @@ function captionView(title, lines, box, anchor) {
  */
 export function coordinatorView(t, moment) {
   const { layout: { coordinator: box }, cast, state, active } = moment;
-  const { up = true } = state.actors.get(cast.coordinator) ?? {};
+  const hosted = hostedCoordinator(t, state);
+  const { up = true } = hosted ?? state.actors.get(cast.coordinator) ?? {};
   const isActive = active === cast.coordinator;
   const hasRoom = box.h >= TWO_LINES_FROM;
   return h("g", { "data-actor": cast.coordinator, "data-up": `${up}` },
     rect(box, hasRoom ? 10 : 8, up ? "sheet" : "floor", !up ? "cut" : isActive ? "indigo" : "hair",
       { "stroke-width": isActive ? 2 : 1.3, ...!up && DASHED }),
-    hasRoom ? lazyExtras.module?.ledgerView(t, moment, up) : nameView(t, box, up));
+    hasRoom ? lazyExtras.module?.ledgerView(t, moment, up) : nameView(t, box, up, hosted?.title));
 }
 
-/** @type {(t: Translate, box: Box, up: boolean) => Child} */
-function nameView(t, box, up) {
-  const hasGlyph = box.w >= 120;
+/** @type {(t: Translate, box: Box, up: boolean, title?: string) => Child} */
+function nameView(t, box, up, title) {
+  const hasGlyph = box.w >= (title ? 136 : 120);
   const [x, y] = [box.x + box.w / 2 + (hasGlyph ? 10 : 0), box.y + box.h / 2];
   return [
     hasGlyph && glyph(up ? "coordinator" : "cross", box.x + 17, y, 18, up ? "indigo" : "cut"),
-    label(t(up || hasGlyph ? "stage.role.coordinator" : "stage.status.off"), x, y,
+    label(title ?? t(up || hasGlyph ? "stage.role.coordinator" : "stage.status.off"), x, y,
       { weight: 700, colour: up ? "ink" : "cut", max: box.w - (hasGlyph ? 34 : 6) })];
 }
 

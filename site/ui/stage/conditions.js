@@ -11,6 +11,18 @@
 export const coordinatorOf = (state) => state.coordinators.get("groups")?.broker;
 
 /**
+ * Returns the title of the stage's coordinator and whether it runs, if it is on a broker.
+ * @type {(t: Translate, state: State) => { title: string, up: boolean } | undefined}
+ */
+export function hostedCoordinator(t, state) {
+  const id = coordinatorOf(state);
+  if (id === undefined) return undefined;
+  const broker = state.actors.get(id ?? "");
+  if (!broker?.up) return { title: t("stage.status.no-coordinator"), up: false };
+  return { title: `${t("stage.role.coordinator")}: ${broker.name}`, up: true };
+}
+
+/**
  * Returns a sentence that names the coordinator's broker, if the groups live on the brokers.
  * @type {(t: Translate, state: State) => string[]}
  */

@@ -1,6 +1,7 @@
 // Draws what the coordinator knows, and what happened outside Kafka.
 
 import { h } from "../dom.js";
+import { hostedCoordinator } from "./conditions.js";
 import { around, middleOf, rightOf } from "./geometry.js";
 import { stateChip } from "./groups.js";
 import { chip, chipWidth, fitChip, octagon, tintOf } from "./marks.js";
@@ -150,7 +151,8 @@ const currentFirst = (a, b) => Number(b.isCurrent) - Number(a.isCurrent);
  */
 export function ledgerView(t, moment, up) {
   const isBand = moment.layout.coordinator.h < BAND_BELOW;
-  const title = t(up ? "stage.role.coordinator" : "stage.status.off");
+  const title = hostedCoordinator(t, moment.state)?.title
+    ?? t(up ? "stage.role.coordinator" : "stage.status.off");
   const draw = isBand ? bandView : columnView;
   return draw(title, blocksOf(t, moment, isBand), moment.layout, up);
 }

@@ -145,7 +145,7 @@ function memberView(scene, id, box) {
   else list.splice(1, 0, t("cluster.overview.partitions", { n: partitions.length }));
   const strong = { ...SOFT, colour, weight: 700, max: w };
   const brief = status.at(w > 240 ? 0 : -1) ?? ""; // which leaves room for the partitions
-  const tail = lines > 1 ? 0 : Math.min(measure(brief, 12, 700), w * 0.55);
+  const tail = lines > 1 ? 0 : Math.min(measure(brief, 12, 700), w * 0.62);
   const named = Math.min(measure(cast.nameOf(id), size, 700), w - tail - 4);
   const top = y - (lines - 1) * 8;
   return h("g", { "data-actor": id }, rect(box, 0, "none"), mark,

@@ -55,25 +55,40 @@ export function standingOf({ state }, { actor, partition, role: given }) {
 }
 
 /**
- * Returns the consumers of a group that have started and not gone.
+ * Reports whether a consumer of Kafka mode is down because it was killed.
+ * @type {(facts: Facts, id: string) => boolean}
+ */
+function isKilled({ cast, state, count, isKafka }, id) {
+  if (!isKafka || state.actors.get(id)?.up !== false) return false;
+  const last = cast.recent(id, count).find(({ kind }) => ["kill", "stop", "start"].includes(kind));
+  return last?.kind === "kill";
+}
+
+/**
+ * Returns the consumers of a group that have started and not left. A killed consumer stays.
  * @type {(facts: Facts, group: string) => string[]}
  */
-export const membersOf = ({ cast, state }, group) => (cast.groups.get(group) ?? []).filter((id) => {
-  const member = state.members.get(id);
-  return (member?.group ?? "") === group
-    && (state.actors.get(id)?.up || member && member.status !== "out");
-});
+export function membersOf(facts, group) {
+  const { cast, state } = facts;
+  return (cast.groups.get(group) ?? []).filter((id) => {
+    const member = state.members.get(id);
+    return (member?.group ?? "") === group
+      && (state.actors.get(id)?.up || member && member.status !== "out" || isKilled(facts, id));
+  });
+}
 
 /**
  * Returns a consumer's partitions, and the forms of its lag or of what keeps it from reading.
  * @param {Facts} facts
  * @param {string} id
  */
-export function memberWords({ t, cast, state }, id) {
+export function memberWords(facts, id) {
+  const { t, cast, state } = facts;
   const own = [...state.assignments.values()].filter(({ actor }) => actor === id);
   const partitions = cast.partitions.filter((each) => own.some((row) => row.partition === each))
     .map((each) => cast.labelOf(each));
   const member = state.members.get(id);
+  if (isKilled(facts, id)) return { partitions, status: [t("stage.status.killed")], colour: "cut" };
   const hindrance = member?.frozen ? [] : hindranceOf(t, state, id);
   if (hindrance.length > 0) return { partitions, status: hindrance, colour: "differs" };
   if (!member) return { partitions, status: [""], colour: "ink" };
