@@ -841,8 +841,6 @@ export interface StoryTables {
     sequence: number | null;
     /** True if the producer received a successful ack for it. */
     acknowledged: boolean;
-    /** True if its producer was killed before its callback ran. */
-    abandoned?: boolean;
     /** Why consumers cannot read it, or null. */
     unreadable: Reason<"not-written" | "uncommitted" | "damaged" | "not-on-leader" | "lost"
       | "compacted" | "deleted"> | null;
@@ -854,6 +852,8 @@ export interface StoryTables {
     completedMs?: Integer; exception?: string;
     /** In Kafka mode: its send, its callback and any loss or duplicate, unless it has simply arrived. */
     journey?: string;
+    /** True if its producer was killed before its callback ran. */
+    abandoned?: boolean;
   };
   /** A record stored at an offset of one replica. `batch` is null once it has left the file. */
   copies: {
@@ -1035,10 +1035,6 @@ export interface StoryTables {
   totals: {
     /** `sent` is the sum of the other three and `abandoned`. */
     sent: number; acknowledged: number; waiting: number; failed: number;
-    /** How many records will never have a callback, because their producer was killed. */
-    abandoned?: number;
-    /** How many records went to a dead-letter topic, or null without a consumer. */
-    deadLettered?: number | null;
     /** How many `expect acknowledged-lost` and `expect duplicated` list. */
     lost: number; duplicated: number;
     /** The id of one such record, or null. */
@@ -1049,6 +1045,10 @@ export interface StoryTables {
      */
     skipped: number | null; processedTwice: number | null;
     skippedRecord: string | null; processedTwiceRecord: string | null;
+    /** How many records will never have a callback, because their producer was killed. */
+    abandoned?: number;
+    /** How many records went to a dead-letter topic, or null without a consumer. */
+    deadLettered?: number | null;
   };
   /**
    * In Kafka mode, from the first load on: each second, whose number is the id. A second that is
@@ -1067,8 +1067,6 @@ export interface StoryTables {
   /** In Kafka mode: the producers. The id is the actor's. */
   senders: {
     actor: string;
-    /** True if it is the part of a consumer that writes to the dead-letter topic. */
-    sendsDeadLetters?: boolean;
     /** The records a second of its loads. */
     rate: number;
     /** Its waiting records. `blocked` ones are in no batch, for lack of memory or metadata. */
@@ -1078,6 +1076,8 @@ export interface StoryTables {
     acks: "0" | "1" | "all"; idempotent: boolean;
     /** The exception of its last retry or failure; null again after an ack with no retry left. */
     lastError: string | null;
+    /** True if it is the part of a consumer that writes to the dead-letter topic. */
+    sendsDeadLetters?: boolean;
   };
   /** In Kafka mode: a batch inside a producer, from its first record until its callbacks. */
   outgoing: {
