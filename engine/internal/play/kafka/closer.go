@@ -5,6 +5,7 @@ import (
 
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/broker"
 )
 
 // closeTimeoutMs is the longest that the Java consumer's close() takes by default.
@@ -100,18 +101,28 @@ func (c *Cluster) replicateOffsetsNow() error {
 	if coordinator == nil {
 		return nil
 	}
-	leader := coordinator.Node.Replica(c.OffsetsLog())
 	for _, b := range c.brokers {
-		if !b.Up() || !leader.Known().ISR.Has(b.ID) || coordinator.Groups().IsReplicated() {
-			continue
-		}
-		f := b.process.followers[b.Replica(c.OffsetsLog())]
-		if f == nil || f.leader != leader {
+		f := c.promptFollower(b)
+		if f == nil || !c.OffsetsLog().ISR.Has(b.ID) || coordinator.Groups().IsReplicated() {
 			continue
 		}
 		if err := f.catchUpNow(); err != nil {
 			return err
 		}
 	}
-	return leader.Poll()
+	return coordinator.Node.Poll()
+}
+
+// promptFollower returns the loop in which a broker copies the coordinator's log, or nil unless
+// that would get a commit before it times out.
+func (c *Cluster) promptFollower(b *Broker) *follower {
+	leader := c.Coordinator().Node
+	if !b.Reachable() || !leader.Reachable() || b.fetchDelayMs >= broker.CommitTimeoutMs {
+		return nil
+	}
+	f := b.process.followers[b.Replica(c.OffsetsLog())]
+	if f == nil || f.leader.Node != leader {
+		return nil
+	}
+	return f
 }

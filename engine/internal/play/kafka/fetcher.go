@@ -148,9 +148,9 @@ func (f *fetcher) sendFetch(to *Broker, partitions []*meta.Partition) {
 				MaxWaitMs:     fetchMaxWaitMs,
 			},
 		}
-		if l.errorHandler.isStuckIn(p) {
-			// It needs one batch, since the backlog behind that would be dropped again each second. A
-			// broker exceeds such a limit only for the first partition that has records.
+		if l.errorHandler.isStuckIn(p) && !l.Settings.CommitsBefore {
+			// It needs one batch, since the backlog behind that would be dropped again, uncommitted.
+			// A broker exceeds such a limit only for the first partition that has records.
 			part.MaxBytes = 1
 			parts = slices.Insert(parts, 0, part)
 		} else {

@@ -151,12 +151,9 @@ func (f *follower) receive(res replica.Response) error {
 	return f.send()
 }
 
-// catchUpNow copies what the leader has and acknowledges it, without letting time pass, unless a
-// fault is in the way. A new loop replaces this one, whose request is out of date then.
+// catchUpNow copies what the leader has and acknowledges it, without letting time pass. A
+// new loop replaces this one, whose request is out of date then.
 func (f *follower) catchUpNow() error {
-	if !f.checkConnection() || f.process.broker.fetchDelayMs > 0 {
-		return nil
-	}
 	for changed := true; changed; {
 		request := f.replica.Hosted().NextFetch()
 		sent := f.replica.ReportFetch(f.leader, request)

@@ -48,7 +48,8 @@ func TestAssignorLists(t *testing.T) {
 
 func TestTheLargestGroupHasRoomForAllAssignors(t *testing.T) {
 	topic := strings.Repeat("t", 32)
-	script := "config partition.assignment.strategy=range,roundrobin,cooperative-sticky; topic " + topic
+	script := "config partition.assignment.strategy=range,roundrobin,cooperative-sticky;" +
+		"topic " + topic
 	for run := range 36 { // a new run kills the last of its name, which stays in the group
 		script += fmt.Sprintf("; consumer c%031d --group g --instance i%031d --topic %s; wait 10ms",
 			run%12, run, topic)
@@ -80,14 +81,20 @@ func TestResettingOffsets(t *testing.T) {
 			"expect processed=a,b,c,b,c",
 		"beyond the end": read + "leave ann; send d; wait 1s; reset g 99; expect committed=4;" + again +
 			"expect skipped=d",
-		"needs the partition's leader": read +
-			"leave ann; kill A; reset g 0; expect error=LEADER_NOT_AVAILABLE committed=3",
 	})
 	playAll(t, map[string]string{
 		"survives the coordinator": threeCopies + read +
 			"leave ann; reset g 1; crash C; wait 15s; expect committed=1",
+		"needs the partition's leader": oneCopy + read +
+			"leave ann; kill A; reset g 0; expect error=LEADER_NOT_AVAILABLE committed=3",
 		"needs a coordinator": threeCopies + read +
 			"leave ann; kill C; reset g 1; expect error=COORDINATOR_NOT_AVAILABLE",
+		"needs enough in-sync replicas": threeCopies + read +
+			"leave ann; stop A; stop B; reset g 1; expect error=COORDINATOR_NOT_AVAILABLE committed=3",
+		"times out behind a very slow follower": threeCopies + read +
+			"leave ann; slow A 20s; wait 2s; reset g 1; expect error=COORDINATOR_NOT_AVAILABLE",
+		"reaches a follower that is a little slow": threeCopies + read +
+			"leave ann; slow A 2s; wait 2s; reset g 1; kill C; wait 15s; expect committed=1",
 		"needs its replicas": threeCopies + read +
 			"leave ann; isolate C; reset g 1; expect error=COORDINATOR_NOT_AVAILABLE",
 	})
@@ -103,6 +110,8 @@ func TestARecordThatFails(t *testing.T) {
 			"expect processed=a,c lag=2; consumer ann --group g; wait 50s; expect processed=a,c,bad,b",
 		"can be passed by a seek during its work": setup + " --rate 0.2/s; wait 10s;" +
 			"seek 2 --partition 0; wait 20s; expect processed=a,b skipped=bad",
+		"is lost with its backlog by a commit before the work": setup + " --commit before; wait 5s;" +
+			"send c --partition 0; wait 5s; leave ann; expect lag=0 skipped=bad,b,c lost=3",
 		"is skipped": setup + " --on-error skip" + later + "expect processed=a,b,c skipped=bad lag=0",
 		"becomes a dead letter": setup + " --on-error dead-letter" + later +
 			"expect processed=a,b,c skipped= lag=0; expect --topic orders-dlt log=bad",

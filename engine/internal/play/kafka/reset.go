@@ -17,7 +17,8 @@ import (
 //
 // Source: ConsumerGroupCommand.resetOffsets and checkOffsetsRange, 4.1.0.
 //
-// Differs from Kafka: it takes no time, so it does not wait for a coordinator or a leader.
+// Differs from Kafka: it takes no time, so it does not wait for a coordinator, its replicas or a
+// leader.
 func (c *Cluster) ResetOffsets(groupName string, partitions []*meta.Partition,
 	offset int64) (kerr.Code, error) {
 	if !c.HostsGroups() {
@@ -74,20 +75,15 @@ func (c *Cluster) checkReset(groupName string) (group.State, kerr.Code) {
 	return "", kerr.None
 }
 
-// canReplicateOffsets reports whether the coordinator's broker reaches enough in-sync replicas for
-// a commit to succeed, if only after the ISR has shrunk.
+// canReplicateOffsets reports whether replicateOffsetsNow would make a commit safe: the controller
+// has enough in-sync replicas, and each of them would get it.
 func (c *Cluster) canReplicateOffsets() bool {
 	log := c.OffsetsLog()
-	leader := c.brokers[c.Coordinator().Node.ID]
-	isr := leader.Replica(log).Known().ISR
-	reached := 0
 	for _, b := range c.brokers {
-		if b == leader || isr.Has(b.ID) && b.Reachable() && leader.Reachable() {
-			reached++
+		isFollower := log.ISR.Has(b.ID) && b.Node != c.Coordinator().Node
+		if isFollower && c.promptFollower(b) == nil {
+			return false
 		}
 	}
-	if reached < isr.Len() && !leader.process.reachesController() {
-		return false
-	}
-	return reached >= log.EffectiveMinISR(log.Topic.Settings())
+	return log.ISR.Len() >= log.EffectiveMinISR(log.Topic.Settings())
 }

@@ -195,3 +195,16 @@ var incidentCases = []headlineCase{
 func TestTheHeadlineNamesTheCauseOfAnIncident(t *testing.T) {
 	checkHeadlineCases(t, "", incidentCases)
 }
+
+func TestTheHeadlineSaysWhyAConsumerCannotGoOn(t *testing.T) {
+	const ann = "consumer ann --group cooks "
+	checkHeadlineCases(t, "config mode=kafka replicas=2 offsets.topic.replication.factor=1; ",
+		[]headlineCase{
+			{ann + "auto.offset.reset=none; wait 30s",
+				"ann exited on NoOffsetForPartitionException", "there is no commit"},
+			{ann + "partition.assignment.strategy=range; wait 5s; " +
+				ann + "partition.assignment.strategy=cooperative-sticky; wait 5s",
+				"InconsistentGroupProtocolException", "offered only range"},
+			{ann + "; wait 5s; kill B", "broker B, has gone down", "no other broker has"},
+		})
+}

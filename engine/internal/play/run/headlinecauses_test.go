@@ -11,6 +11,9 @@ import (
 // More rows of headlineClaims.
 
 var causeClaims = []headlineClaim{
+	claim(`Consumer (\w+) exited on \w+Exception`, func(w *witness, _ []string) bool {
+		return w.kinds["fail"] > 0 && w.kinds["stop"] > 0
+	}),
 	claim(`the rebalance waits for consumer (\w+)`, func(w *witness, words []string) bool {
 		g := w.state["groups"]["cooks"]
 		return g["state"] != "Stable" && lists(g["members"], "consumer:"+words[0])

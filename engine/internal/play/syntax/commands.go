@@ -72,8 +72,8 @@ var specs = []spec{
 	{
 		name: "topic", check: checkTopic, settings: topicSettings,
 		args: []param{{name: "NAME", kind: kindName, hint: "topic"}},
-		summary: message{"create a topic, or add partitions to one with partitions=N",
-			"สร้าง topic หรือเพิ่ม partition ให้ topic เดิมด้วย partitions=N"},
+		summary: message{"create a topic, add partitions or, in Kafka mode, change its settings",
+			"สร้าง topic หรือเพิ่ม partition และใน Kafka mode ใช้แก้ setting ได้ด้วย"},
 		samples: []string{"topic new"},
 	},
 	{

@@ -13,8 +13,8 @@ import (
 //
 // Source: CoordinatorRuntime and GroupCoordinatorService, 4.1.0.
 
-// commitTimeoutMs is Kafka's default offsets.commit.timeout.ms.
-const commitTimeoutMs = 5000
+// CommitTimeoutMs is Kafka's default offsets.commit.timeout.ms.
+const CommitTimeoutMs = 5000
 
 // ErrNotReplicated is what a client gets when the coordinator's records do not reach the in-sync
 // replicas in time. They stay in the log, and may still do so.
@@ -54,7 +54,7 @@ func (c *Coordinator) IsReplicated() bool {
 //
 // Errors, which done gets: ErrNotReplicated; ErrNotCoordinator.
 func (c *Coordinator) AwaitReplicas(done func(error)) {
-	c.awaitReplicasUntil(c.broker.cfg.NowMs()+commitTimeoutMs, done)
+	c.awaitReplicasUntil(c.broker.cfg.NowMs()+CommitTimeoutMs, done)
 }
 
 // WatchReplicas is AwaitReplicas without a timeout.

@@ -39,8 +39,9 @@ type Run struct {
 	LacksCoordinator bool    // it has lost its coordinator, or searched for one in vain
 
 	stuck      map[*Partition]Read
-	dropped    []Read // at its end, and not skipped so far
-	deadLetter Read   // whose copy is on its way to the dead-letter topic
+	rewound    map[*Partition][]Read // polled, and given up to retry the first of them
+	dropped    []Read                // at its end, and not skipped so far
+	deadLetter Read                  // whose copy is on its way to the dead-letter topic
 	subscribed []*Partition
 	memberID   string // the last that the coordinator has given it
 	waits      bool   // for the response to a JoinGroup or a SyncGroup
@@ -139,6 +140,7 @@ func (m *Model) startConsumer(e event.ConsumerStarted) {
 		Membership:      event.Membership{Generation: -1},
 		Group:           g,
 		Positions:       map[*Partition]int64{},
+		rewound:         map[*Partition][]Read{},
 		stuck:           map[*Partition]Read{},
 	}
 	m.consumers[e.Name], m.consumers[""] = c, c
@@ -186,7 +188,9 @@ func (m *Model) Delivered(f event.Fetch, end int64) iter.Seq2[Copy, bool] {
 
 func (m *Model) polled(e event.Polled) {
 	c := m.Consumer(e.Consumer.Name)
-	c.Positions[m.Partition(e.Fetch.Partition)] = e.Position
+	p := m.Partition(e.Fetch.Partition)
+	c.Positions[p] = e.Position
+	delete(c.rewound, p)
 	for got, isDropped := range m.Delivered(e.Fetch, e.Position) {
 		if !isDropped {
 			c.Polled = append(c.Polled, Read{got.Record, got.Offset()})
@@ -239,8 +243,13 @@ func (c *Consumer) dropPolled() {
 	c.Dropped = c.Polled
 	c.Polled = nil
 	c.Skipped = nil
-	if len(c.Dropped) > 0 {
-		c.dropped = c.Dropped
+	unprocessed := slices.Clip(c.Dropped)
+	for _, p := range PartitionsOf(c.Topics) {
+		unprocessed = append(unprocessed, c.rewound[p]...)
+	}
+	clear(c.rewound)
+	if len(unprocessed) > 0 {
+		c.dropped = unprocessed
 		c.settleDropped(c.Run)
 	}
 }

@@ -144,6 +144,7 @@ func (m *Model) applyConsumer(e event.Event) {
 		r, p := m.Run(what.Consumer), m.Partition(e.Partition)
 		r.Positions[p] = what.Offset
 		delete(r.stuck, p)
+		delete(r.rewound, p)
 		r.Group.begin(p.Topic, r)
 		r.Group.reach(p, what.Offset)
 	case event.RateChanged:

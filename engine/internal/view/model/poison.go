@@ -32,6 +32,9 @@ func (m *Model) processingFailed(p *Partition, e event.ProcessingFailed) {
 			c.stuck[p] = failed
 		}
 		c.releasePolled(p)
+		if c.Settings.CommitsBefore { // its commit covers them all the same
+			c.rewound[p] = c.Released
+		}
 		return
 	}
 	c.Released = []Read{failed}

@@ -56,10 +56,7 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 		r.processingFailed(r.consumer(what.Consumer), what)
 	case event.Committed:
 		if r.consumer(what.Consumer); what.Auto && what.Err != kerr.None { // or else it throws
-			name := fault.CodeName(what.Err)
-			it := r.tell("refuse", "The auto-commit of {0} fails with {3}.",
-				"auto-commit ของ {0} ไม่ผ่าน เพราะได้ {3}", name)
-			it.Recurs, it.Error = true, name
+			r.autoCommitFailed(fault.CodeName(what.Err))
 		}
 	case event.MemberEvent:
 		r.consumer(what.Member)
@@ -71,6 +68,18 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 		r.about(event.CoordinatorRole, "")
 		r.tellShared(nil, "start", CoordinatorRestarts)
 	}
+}
+
+func (r *Reporter) autoCommitFailed(code string) {
+	if r.model.HostsGroups() && code == "NETWORK_EXCEPTION" {
+		r.tell("refuse", "The auto-commit of {0} gets no answer before its connection is closed.",
+			"auto-commit ของ {0} ไม่ได้คำตอบก่อนที่ connection จะถูกปิด").Recurs = true
+		return
+	}
+	it := r.tell("refuse", "The auto-commit of {0} fails with {3}.",
+		"auto-commit ของ {0} ไม่ผ่าน เพราะได้ {3}", code)
+	it.Recurs = true
+	it.Error = code
 }
 
 // consumer returns a consumer, and makes it the actor.
@@ -90,7 +99,15 @@ func (r *Reporter) skipped(c *model.Consumer) {
 }
 
 func (r *Reporter) threw(x event.ConsumerThrew) {
-	why, java := r.say("the answer was {0}", "ได้คำตอบว่า {0}", fault.CodeName(x.Err)), ""
+	why, java := r.whyThrown(x)
+	it := r.tell("fail", "{0} gets {3}: {4}.", "{0} ได้ {3} เพราะ{4}", x.Exception, why)
+	it.Error = x.Exception
+	it.Java = java
+}
+
+// whyThrown returns the cause of an exception, and any words of Java's message.
+func (r *Reporter) whyThrown(x event.ConsumerThrew) (why, java string) {
+	why = r.say("the answer was {0}", "ได้คำตอบว่า {0}", fault.CodeName(x.Err))
 	switch x.Exception {
 	case event.CommitFailedException:
 		why = r.say("it has lost its place in the group", "หลุดจาก group ไปแล้ว")
@@ -108,8 +125,7 @@ func (r *Reporter) threw(x event.ConsumerThrew) {
 	case event.FencedInstanceIDException:
 		why = r.say("another consumer has its instance id", "มี consumer ตัวอื่นใช้ instance id นี้แล้ว")
 	}
-	it := r.tell("fail", "{0} gets {3}: {4}.", "{0} ได้ {3} เพราะ{4}", x.Exception, why)
-	it.Error, it.Java = x.Exception, java
+	return why, java
 }
 
 func (r *Reporter) positioned(p *model.Partition, at event.Positioned) {

@@ -30,6 +30,7 @@ type Headlines struct {
 	// waiting for its followers.
 	riskyProducers map[*model.Partition]*model.Producer
 
+	lastThrown  event.ConsumerThrew
 	whyNoCommit map[commitOf]string  // what has last removed a commit
 	strandedMs  map[*model.Run]int64 // since when a consumer has been without its coordinator
 }

@@ -60,11 +60,16 @@ func (h *Headlines) coordinatorDown() (none Headline) {
 	if h.whyNoCommits() == "" || leader == nil || !leader.IsDefunct() || isWorse {
 		return none
 	}
+	rest := h.say("commits and rebalances wait until the controller notices and can elect another.",
+		"commit และ rebalance ต้องรอจนกว่า controller จะรู้และเลือกตัวใหม่ได้")
+	if h.model.OffsetsLog.Replicas.Len() == 1 {
+		rest = h.say("no other broker has __consumer_offsets, so commits and rebalances wait for it.",
+			"ไม่มี broker อื่นที่มี __consumer_offsets ทั้ง commit และ rebalance จึงต้องรอให้กลับมา")
+	}
 	return Headline{
 		Lead: h.say("The coordinator, broker {0}, has gone down:", "broker {0} ซึ่งเป็น coordinator ดับไป:",
 			leader.Name),
-		Rest: h.say("commits and rebalances wait until the controller notices and can elect another.",
-			"commit และ rebalance ต้องรอจนกว่า controller จะรู้และเลือกตัวใหม่ได้"),
+		Rest: rest,
 	}
 }
 

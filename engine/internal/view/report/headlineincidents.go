@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"strings"
 
 	"kaenlog/engine/internal/event"
@@ -10,7 +11,7 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// The headlines about a record that cannot be processed, a killed producer, and offsets that are
+// The headlines about a record that cannot be processed, a client that dies, and offsets that are
 // reset or gone.
 
 func (h *Headlines) followIncidents(e event.Event) {
@@ -28,6 +29,12 @@ func (h *Headlines) followIncidents(e event.Event) {
 			h.abandoned = h.recordsOf(what.Records)
 			h.lastHarmMs = e.TimeMs
 		}
+	case event.ConsumerThrew:
+		h.lastThrown = what
+	case event.ConsumerExited:
+		if h.lastThrown.Fatal && h.lastThrown.Consumer == what.Consumer {
+			h.noteFatal(h.lastThrown)
+		}
 	case event.OffsetsReset:
 		h.noteReset(what)
 	case event.GroupChanged:
@@ -44,6 +51,32 @@ func (h *Headlines) followIncidents(e event.Event) {
 func (h *Headlines) setIncident(lead, rest string) {
 	h.incident = Headline{lead, rest}
 	h.lastHarmMs = h.model.NowMs
+}
+
+// noteFatal follows the exit of a consumer that has got an exception.
+func (h *Headlines) noteFatal(x event.ConsumerThrew) {
+	why, _ := h.whyThrown(x)
+	other := memberWithOtherAssignors(h.model.Run(x.Consumer))
+	if x.Err == kerr.InconsistentGroupProtocol && other != nil {
+		why = h.say("the group still had a member that offered only {0} (partition.assignment.strategy)",
+			"group ยังมี member ที่รองรับแค่ {0} (partition.assignment.strategy)", other.Settings.Assignor)
+	}
+	h.setIncident(
+		h.say("Consumer {0} exited on {1}:", "consumer {0} หยุดทำงานเพราะ {1}:",
+			x.Consumer.Name, x.Exception),
+		h.say("{0}.", "{0}", strings.TrimSpace(why)))
+}
+
+// memberWithOtherAssignors returns a listed member that shares no assignor with a run, or nil.
+func memberWithOtherAssignors(run *model.Run) *model.Run {
+	own := strings.Split(run.Settings.Assignor, ",")
+	isOwn := func(name string) bool { return slices.Contains(own, name) }
+	for _, l := range run.Group.Listed {
+		if !slices.ContainsFunc(strings.Split(l.Member.Settings.Assignor, ","), isOwn) {
+			return l.Member
+		}
+	}
+	return nil
 }
 
 func (h *Headlines) noteFailure(e event.ProcessingFailed) {

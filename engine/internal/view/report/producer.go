@@ -176,6 +176,10 @@ func (r *Reporter) completed(c event.Completed) {
 	switch r.awaited -= followed; {
 	case c.Exception.Name != "":
 		r.failed(records, c.Exception)
+		if first.From.SendsDeadLetters && first.Fate() == model.NotWritten {
+			r.tellOf(records, "skip", "SKIPPED: {2} is neither processed nor kept as a dead letter.",
+				"SKIPPED: {2} ไม่ได้ประมวลผล และไม่ได้เก็บเป็น dead letter")
+		}
 		return
 	case followed == 0:
 	case c.BaseOffset < 0 && first.Batch.Producer.ID < 0:
