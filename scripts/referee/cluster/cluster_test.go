@@ -110,22 +110,27 @@ func checkScript(t *testing.T, s script, kafka *servers) {
 	for _, miss := range misses {
 		t.Errorf("on our engine: %v", miss)
 	}
-	ask := func() recording.Facts { return playUntilItHolds(t, p, kafka) }
+	ask := func() recording.Facts { return playUntilItHolds(t, s.name, p, kafka) }
 	facts := referee.Answers(t, s.name, s.text, ask)
 	suite.Compare(t, s.name, facts, p.expected())
 }
 
-// playUntilItHolds plays a script once, unless it cuts the power under hosted groups. A consumer
-// then looks for its coordinator at a random broker, and times out again if that is the silent one.
-func playUntilItHolds(t *testing.T, p *plan, kafka *servers) recording.Facts {
+// racyScripts expect Kafka's usual outcome. The values say what sometimes happens instead.
+var racyScripts = map[string]string{
+	"coordinator-power-cut":     "a consumer asks the silent broker again, and waits twice",
+	"group-cooperative-backlog": "the rebalance takes fewer polls",
+}
+
+// playUntilItHolds plays a script once or, if it is one of racyScripts, up to four times.
+func playUntilItHolds(t *testing.T, name string, p *plan, kafka *servers) recording.Facts {
 	const maxAttempts = 4
-	dependsOnChance := p.cutsPower && p.hostsGroups()
+	race, isRacy := racyScripts[name]
 	for attempt := 1; ; attempt++ {
 		facts := kafka.play(t, p)
-		if !dependsOnChance || attempt == maxAttempts || slices.Equal(facts, p.expected()) {
+		if !isRacy || attempt == maxAttempts || slices.Equal(facts, p.expected()) {
 			return facts
 		}
-		t.Logf("attempt %d ended otherwise: %v", attempt, facts)
+		t.Logf("attempt %d failed (sometimes %s): %v", attempt, race, facts)
 	}
 }
 

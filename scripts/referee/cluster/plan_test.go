@@ -27,9 +27,8 @@ const (
 var (
 	defaultTimers = map[string]string{sessionTimeout: "9000",
 		"broker.heartbeat.interval.ms": "2000", "replica.lag.time.max.ms": "30000"}
-	brokerSettings = strings.Fields(`group.initial.rebalance.delay.ms replica.fetch.max.bytes
-		offsets.retention.minutes`)
-	topicSettings = strings.Fields(`min.insync.replicas unclean.leader.election.enable
+	brokerSettings = strings.Fields("group.initial.rebalance.delay.ms replica.fetch.max.bytes")
+	topicSettings  = strings.Fields(`min.insync.replicas unclean.leader.election.enable
 		flush.messages max.message.bytes cleanup.policy`)
 	consumerSettings = strings.Fields(`session.timeout.ms max.poll.interval.ms auto.offset.reset
 		partition.assignment.strategy`)
@@ -76,6 +75,7 @@ type plan struct {
 	topic, consumer      map[string]string // settings for every one
 	replicas, partitions int32
 	kafkaMode, disturbs  bool // the latter: a broker or the controller
+	clearsELR            bool // it changes min.insync.replicas after a fault
 	cutsPower            bool
 	offsetsReplicas      int32 // 0 if the coordinator is outside the cluster
 	topics               []string
@@ -90,7 +90,6 @@ func newPlan(steps []step) (*plan, error) {
 	p.cluster.Settings["group.initial.rebalance.delay.ms"] = "3000"
 	// Kafka fails to create the offsets topic with so many replicas, which leaves it to the player.
 	p.cluster.Settings[offsetsReplication] = fmt.Sprint(brokerCount + 1)
-	p.cluster.Settings["offsets.retention.check.interval.ms"] = "1000"
 	var errs []error
 	for _, s := range steps {
 		if what := p.add(s); what != "" {
@@ -164,6 +163,9 @@ func (p *plan) configure(setting string) bool {
 		return p.replicas <= brokerCount
 	case name == offsetsReplication:
 		p.offsetsReplicas = int32(number(value))
+	case name == "offsets.retention.minutes":
+		p.cluster.Settings[name] = value
+		p.cluster.Settings["offsets.retention.check.interval.ms"] = "1000"
 	case name == "partitions":
 		p.partitions = int32(number(value))
 	case name == "eligible.leader.replicas.version":
@@ -189,6 +191,9 @@ func (p *plan) addTopic(s step) string {
 	addsPartitions := !slices.Contains(p.topics, s.subject()) || s.settings()["partitions"] != ""
 	if p.disturbs && addsPartitions {
 		return "new partitions after a broker's fault"
+	}
+	if p.disturbs && s.settings()["min.insync.replicas"] != "" {
+		p.clearsELR = true
 	}
 	p.topics = append(p.topics, s.subject())
 	for name := range s.settings() {

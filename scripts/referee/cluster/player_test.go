@@ -76,7 +76,11 @@ func (s *servers) play(t *testing.T, script *plan) recording.Facts {
 	}
 	facts := s.run(t, script)
 	s.isCold = s.isCold || script.disturbs
-	s.options = options
+	// Kafka 4.1.0's controller keeps a cleared ELR in its index by broker. Once the topic is deleted,
+	// that broker cannot register after a crash, so the next script needs a new cluster.
+	if !script.clearsELR {
+		s.options = options
+	}
 	return facts
 }
 
