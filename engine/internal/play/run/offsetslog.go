@@ -40,7 +40,7 @@ func (s *runner) needOffsetsLog(c *command) *Error {
 // canSelectOffsetsLog checks a command that has --topic __consumer_offsets.
 func (s *runner) canSelectOffsetsLog(c *command) *Error {
 	switch {
-	case c.Name() != "elect":
+	case c.Name() != "elect" || !s.cluster.HostsGroups():
 		return s.impossible(c, errOffsetsInternal, c.Name())
 	case c.Get("--partition").N > 0:
 		return s.impossible(c, errOffsetsPartition)

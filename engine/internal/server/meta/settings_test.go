@@ -209,6 +209,7 @@ func TestKafkaModeHasKafkasDefaults(t *testing.T) {
 	want.BrokerSessionMs, want.BrokerHeartbeatMs = 9000, 2000
 	want.CleanIntervalMs, want.Compaction.MinDirtyRatio = 300_000, 0.5
 	want.Consumers.ResetToLatest, want.Groups.InitialRebalanceDelayMs = true, 3000
+	want.Consumers.Assignor = "range,cooperative-sticky"
 	for typed, messages := range map[string]int64{"": math.MaxInt64, "fsync=off": math.MaxInt64,
 		"fsync=on": 1, "flush.messages=1": 1, "fsync=off flush.messages=7": 7} {
 		want.FlushMessages = messages
