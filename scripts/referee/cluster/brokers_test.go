@@ -46,7 +46,8 @@ func (p *player) lastLeader(of *partition) int32 {
 		return state.Leader
 	}
 	known := slices.Concat(state.LastKnown, state.ISR) // the latter without ELR
-	if len(known) == 0 {                               // a change of min.insync.replicas has cleared them
+	if len(known) == 0 {
+		// A change of min.insync.replicas has cleared them.
 		p.t.Fatalf("the controller has forgotten the last leader of %s: name a broker", of.topic)
 	}
 	return known[0]
