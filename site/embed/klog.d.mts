@@ -782,6 +782,8 @@ export interface StoryTables {
     slowMs?: number;
     /** Of a consumer in Kafka mode: true while it cannot find its group's coordinator. */
     noCoordinator?: boolean;
+    /** Of a consumer in Kafka mode: true once `commitSync` has waited a second for a broker. */
+    blockedInCommit?: boolean;
     /** Of a consumer in Kafka mode: the id of a record that it keeps failing on, or null. */
     stuckOn?: string | null;
   };

@@ -47,6 +47,13 @@ type (
 		Err      kerr.Code // if a response has had this error
 	}
 
+	// CommitBlocked is an application having waited in commitSync for a second, or the end of such a
+	// wait.
+	CommitBlocked struct {
+		Consumer  Consumer
+		IsBlocked bool
+	}
+
 	// CoordinatorMissing is a consumer's search for the coordinator failing. It keeps trying, without
 	// further events until CoordinatorFound.
 	CoordinatorMissing struct {

@@ -43,6 +43,8 @@ for (const [lines, actor, status] of [
   ["kill till", "producer:till", "killed"],
   ["send egg\nwait 2s", "consumer:k1", "stuck on egg"],
   ["kill C\nwait 5s", "consumer:k1", "no coordinator"],
+  ["consumer k9 --commit after --rate 1/s\nwait 1s\nsend a\nwait 500ms\nkill C\nwait 5s",
+    "consumer:k9", "blocked in commit"],
 ]) {
   test(`both pictures and their texts say "${status}"`, async () => {
     const recording = await record(START + lines);

@@ -38,7 +38,7 @@ export function describeCoordinator(t, state) {
  * @type {(t: Translate, state: State, id: string) => string[]}
  */
 export function hindranceOf(t, { actors, records }, id) {
-  const { up, slowMs, stuckOn, noCoordinator } = actors.get(id) ?? {};
+  const { up, slowMs, stuckOn, noCoordinator, blockedInCommit } = actors.get(id) ?? {};
   if (!up) return [];
   if (slowMs) {
     return [t("stage.status.slow", { seconds: `${slowMs / 1000}` }), t("stage.status.slow.short")];
@@ -47,5 +47,6 @@ export function hindranceOf(t, { actors, records }, id) {
     const record = records.get(stuckOn)?.name;
     return [t("stage.status.stuck", { record }), t("stage.status.stuck.short")];
   }
+  if (blockedInCommit) return [t("stage.status.in-commit"), t("stage.status.in-commit.short")];
   return noCoordinator ? [t("stage.status.no-coordinator")] : [];
 }

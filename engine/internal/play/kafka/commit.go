@@ -14,6 +14,7 @@ import (
 // awaitedCommit is a commit that the consumer retries until a deadline: the application's own, or
 // the auto-commit before a join.
 type awaitedCommit struct {
+	startMs    int64
 	deadlineMs int64
 	hasWaited  bool // for a response, or for the coordinator to be found
 
@@ -33,6 +34,7 @@ func (l *Loop) commitSync() (progressed bool) {
 	l.attemptCommit(apiTimeoutMs)
 	outcome, progressed := l.endAttempt()
 	l.needsCommit = l.awaited != nil
+	l.reportBlocking()
 	if l.needsCommit || outcome == kerr.None {
 		return progressed
 	}
@@ -53,11 +55,22 @@ func (l *Loop) commitSync() (progressed bool) {
 	return true
 }
 
+// reportBlocking reports when commitSync begins to take noticeably long, and when it returns.
+func (l *Loop) reportBlocking() {
+	const noticeableMs = 1000
+	isBlocked := l.isWaitingForCommit() && l.wakeup.dueOrSchedule(l.awaited.startMs+noticeableMs)
+	if isBlocked != l.isBlockedInCommit {
+		l.isBlockedInCommit = isBlocked
+		l.cluster.Emit(nil, event.CommitBlocked{Consumer: l.Self(), IsBlocked: isBlocked})
+	}
+}
+
 // attemptCommit begins the awaited commit, or its next attempt if one is due and the coordinator is
 // known. It reports whether it has sent a request. The timeout counts from the first call.
 func (l *Loop) attemptCommit(timeoutMs int64) (sent bool) {
 	if l.awaited == nil {
-		l.awaited = &awaitedCommit{deadlineMs: l.cluster.NowMs() + timeoutMs}
+		nowMs := l.cluster.NowMs()
+		l.awaited = &awaitedCommit{startMs: nowMs, deadlineMs: nowMs + timeoutMs}
 	}
 	commit := l.awaited
 	if commit.isAttempted || !l.link.readyOrFind() {

@@ -60,6 +60,7 @@ type Loop struct {
 	nextHeartbeatMs    int64
 	needsCommit        bool           // the application has yet to commit the records of its last poll
 	awaited            *awaitedCommit // or nil
+	isBlockedInCommit  bool           // as last reported
 	askedMs            int64          // when a poll last sent a request for a rebalance
 	offsetFetch        *offsetFetch   // from the request until a poll has handled its outcome
 }

@@ -37,6 +37,7 @@ type Run struct {
 	// If groups live on the brokers.
 	Coordinator      *Broker // that it has found, or nil
 	LacksCoordinator bool    // it has lost its coordinator, or searched for one in vain
+	BlockedInCommit  bool    // see event.CommitBlocked
 
 	stuck      map[*Partition]Read
 	rewound    map[*Partition][]Read // polled, and given up to retry the first of them

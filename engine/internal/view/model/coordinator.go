@@ -60,6 +60,8 @@ func (m *Model) applyCoordinator(what any) {
 		r := m.Run(what.Consumer)
 		r.Coordinator = m.Broker(what.Broker)
 		r.LacksCoordinator = false
+	case event.CommitBlocked:
+		m.Run(what.Consumer).BlockedInCommit = what.IsBlocked
 	case event.CoordinatorLost:
 		m.Run(what.Consumer).loseCoordinator()
 	case event.CoordinatorMissing:

@@ -113,7 +113,7 @@ func (m *Model) applyWhat(e event.Event) {
 		m.addBatch(m.Partition(e.Partition), what)
 	case event.OffsetsLogCreated, event.OffsetsLogChanged, event.CoordinatorLoaded,
 		event.OffsetsStored, event.OffsetsReset, event.CoordinatorFound, event.CoordinatorLost,
-		event.CoordinatorMissing:
+		event.CoordinatorMissing, event.CommitBlocked:
 		m.applyCoordinator(what)
 	case event.ConsumerStarted, event.Subscribed, event.Positioned, event.RateChanged,
 		event.ConsumerKilled, event.Polled, event.Processed, event.ProcessingFailed,

@@ -78,7 +78,7 @@ func (pr *pollRows) update(e *entry, p *partition, what any) {
 			m.hasAsked = m.hasAsked || m.isJoining
 		}
 	case event.CoordinatorRestarted, event.RateChanged, event.CoordinatorFound, event.CoordinatorLost,
-		event.CoordinatorMissing:
+		event.CoordinatorMissing, event.CommitBlocked:
 	default:
 		return
 	}
@@ -118,9 +118,11 @@ func (pr *pollRows) showTrouble(e *entry, c *model.Consumer) {
 		stuckOn = pr.records.of(stuck.Record).id
 	}
 	lacksCoordinator := c.LacksCoordinator && !c.Ended()
+	isBlocked := c.BlockedInCommit && !c.Ended()
 	at := pr.actors.consumer(c.Name).row()
-	if stuckOn != nil || lacksCoordinator || pr.tables.isShown(at) {
-		pr.tables.show(e, at, "noCoordinator", lacksCoordinator, "stuckOn", stuckOn)
+	if stuckOn != nil || lacksCoordinator || isBlocked || pr.tables.isShown(at) {
+		pr.tables.show(e, at, "noCoordinator", lacksCoordinator, "stuckOn", stuckOn,
+			"blockedInCommit", isBlocked)
 	}
 }
 
