@@ -5,7 +5,7 @@ import (
 
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/group"
 )
 
 // closeTimeoutMs is the longest that the Java consumer's close() takes by default.
@@ -117,7 +117,7 @@ func (c *Cluster) replicateOffsetsNow() error {
 // that would get a commit before it times out.
 func (c *Cluster) promptFollower(b *Broker) *follower {
 	leader := c.Coordinator().Node
-	if !b.Reachable() || !leader.Reachable() || b.fetchDelayMs >= broker.CommitTimeoutMs {
+	if !b.Reachable() || !leader.Reachable() || b.fetchDelayMs >= group.CommitTimeoutMs {
 		return nil
 	}
 	f := b.process.followers[b.Replica(c.OffsetsLog())]

@@ -13,9 +13,6 @@ import (
 //
 // Source: CoordinatorRuntime and GroupCoordinatorService, 4.1.0.
 
-// CommitTimeoutMs is Kafka's default offsets.commit.timeout.ms.
-const CommitTimeoutMs = 5000
-
 // ErrNotReplicated is what a client gets when the coordinator's records do not reach the in-sync
 // replicas in time. They stay in the log, and may still do so.
 var ErrNotReplicated = kerr.New(kerr.CoordinatorNotAvailable,
@@ -54,7 +51,7 @@ func (c *Coordinator) IsReplicated() bool {
 //
 // Errors, which done gets: ErrNotReplicated; ErrNotCoordinator.
 func (c *Coordinator) AwaitReplicas(done func(error)) {
-	c.awaitReplicasUntil(c.broker.cfg.NowMs()+CommitTimeoutMs, done)
+	c.awaitReplicasUntil(c.broker.cfg.NowMs()+group.CommitTimeoutMs, done)
 }
 
 // WatchReplicas is AwaitReplicas without a timeout.

@@ -1,5 +1,9 @@
 package group
 
+// CommitTimeoutMs is how long an answer waits for the replicas of the coordinator's log. It is
+// Kafka's default offsets.commit.timeout.ms.
+const CommitTimeoutMs = 5000
+
 // Settings are a coordinator's settings. Zero turns a limit, a delay or an expiry off.
 type Settings struct {
 	InitialRebalanceDelayMs                  int64

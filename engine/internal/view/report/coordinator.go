@@ -5,6 +5,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
+	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"
@@ -160,7 +161,9 @@ func (r *Reporter) whyNoCommits() string {
 	}
 	log := r.model.OffsetsLog
 	absent := r.offsetsFollower(func(b *model.Broker) bool { return b.IsDefunct() || b.Isolated })
-	slow := r.offsetsFollower(func(b *model.Broker) bool { return b.Slow.DelayMs >= commitTimeoutMs })
+	slow := r.offsetsFollower(func(b *model.Broker) bool {
+		return b.Slow.DelayMs >= group.CommitTimeoutMs
+	})
 	switch {
 	case log.Leader == nil:
 		return r.whyNoCoordinator()
@@ -184,9 +187,6 @@ func (r *Reporter) whyNoCommits() string {
 	}
 	return ""
 }
-
-// commitTimeoutMs is Kafka's default offsets.commit.timeout.ms.
-const commitTimeoutMs = 5000
 
 func isRunning(c *model.Consumer) bool { return !c.Ended() && !c.Frozen }
 
