@@ -89,7 +89,7 @@ func readScripts(t *testing.T) (scripts []script) {
 	return append(scripts, foundScripts(t)...)
 }
 
-func TestScriptsHoldOnKafkaAndOnOurEngine(t *testing.T) {
+func TestScriptsHoldOnKafkaAndOnOurEngine_CI(t *testing.T) {
 	scripts := readScripts(t)
 	slices.SortStableFunc(scripts, func(a, b script) int { return cmp.Compare(a.turn, b.turn) })
 	var alone, together []script
