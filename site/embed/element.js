@@ -186,7 +186,8 @@ export const KlogPlaygroundElement = elementClass({
   input: (host) => ({ script: host.script ?? "" }),
   showsView: () => true,
   needsCluster: ({ views, preset }) => views === null
-    ? setup.files.clusterPresets?.includes(preset) ?? false : /\bcluster\b/i.test(views),
+    ? setup.files.clusterPresets?.includes(preset) ?? false
+    : /\b(cluster|evidence)\b/i.test(views),
 }, {
   ...Object.fromEntries(SOURCE.map((name) => [name, text])),
   layout: oneOf("default", "lesson"),

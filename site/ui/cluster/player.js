@@ -29,6 +29,12 @@ export class ClusterPlayer extends Player {
     const { buttons, axis, details } = this.lessonRow;
     Object.assign(this.surfaces,
       { timeline: this.transport.surface, lessonButtons: buttons, axis, details });
+    // The class comes with the element's views, so that a chapter does not download it.
+    const { playground } = cluster;
+    const Evidence = playground.shows("evidence") && playground.context.cluster?.Evidence;
+    /** @type {import("../evidence/evidence.js").Evidence | null} */
+    this.evidence = Evidence ? new Evidence(this) : null;
+    if (this.evidence) Object.assign(this.surfaces, { evidence: this.evidence.surface });
     /** @private @type {{ input: string, at: number }[]} for what and when each part was drawn */
     this.drawn = [];
   }
@@ -234,7 +240,8 @@ export class ClusterPlayer extends Player {
       [`${Math.floor(nowMs / 1000)} ${keyEvent} ${textOf(headline)}`, AXIS_MS,
         () => surfaces.sentence.draw()],
       [`${this.step} ${isRunning || this.stepsDone}`, PICTURE_MS, this.onMove],
-      [`${count}`, PICTURE_MS, () => surfaces.tools.draw()]];
+      [`${count}`, PICTURE_MS, () => surfaces.tools.draw()],
+      [`${count} ${Math.floor(nowMs / 1000)}`, PICTURE_MS, () => this.evidence?.surface.draw()]];
     const [due] = parts.map(([input, intervalMs, draw], i) =>
       ({ input, intervalMs, draw, last: drawn[i] ??= { input: "", at: 0 } }))
       .filter(({ input, intervalMs, last }) => input !== last.input && now - last.at >= intervalMs)

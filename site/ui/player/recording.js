@@ -9,7 +9,8 @@ const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segme
   "records", "copies", "windows", "waiting", "assignments", "commits", "reads", "lookups",
   "groups", "members", "lags", "transactions", "producers", "pendingCommits", "held", "effects",
   "placements", "fetches", "controllers", "routes", "totals", "samples", "senders", "outgoing",
-  "marks", "headlines", "coordinators"];
+  "marks", "headlines", "coordinators", "logLines", "groupOffsets", "groupStates", "topicConfigs",
+  "topicPartitions", "metrics"];
 
 export class Recording {
   /**

@@ -141,7 +141,7 @@ export class Layout {
         this.player(), isNear ? verdict : hasGuide && this.failure(),
         areBytesNear && bytes],
       lanes: hasStage && [steps, steps && controls, help,
-        playground.shows("picture") && playground.player.lanesView(),
+        playground.shows("picture") && playground.player.lanesView(), this.evidence(),
         hasGuide && !steps && controls],
       details: [alert,
         !hasStage && [examples, steps, controls, this.has("play") && this.player()],
@@ -161,6 +161,15 @@ export class Layout {
     const { player, source, isSlide } = this.playground;
     return [player.view({ ...this.playerOptions(), extra: !isSlide && last }),
       this.hasStage && source && this.standIn.view(source)];
+  }
+
+  /**
+   * Draws the tabs of the view `evidence`, which only a story in Kafka mode has.
+   * @returns {Child}
+   */
+  evidence() {
+    const { player, cluster } = this.playground;
+    return player.isTimed && cluster?.player.evidence?.view();
   }
 
   /** @returns {import("../player/player.js").ViewOptions} */

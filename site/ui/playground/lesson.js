@@ -83,12 +83,16 @@ export function dedent(text) {
 export const textOf = (node) =>
   typeof node === "string" ? node : node.children.map(textOf).join("");
 
+/** @type {(parent: Markup) => Markup[]} */
+export const descendants = ({ children }) =>
+  children.flatMap((child) => typeof child === "string" ? [] : [child, ...descendants(child)]);
+
 /**
  * Returns the elements that can mean something. They may be wrapped, in a list or in <details>, for
  * readers without scripts.
  * @type {(element: Markup) => Markup[]}
  */
-const partsOf = ({ children }) => children.flatMap((child) => typeof child === "string" ? []
+export const partsOf = ({ children }) => children.flatMap((child) => typeof child === "string" ? []
   : child.props.slot || child.tag === "pre" || child.tag === "script" ? [child] : partsOf(child));
 
 /**

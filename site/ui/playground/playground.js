@@ -328,7 +328,8 @@ export class Playground {
     const { engine, lang } = this.context;
     const { goal = "", setup = "", commands = "" } = this.source ?? {};
     const reply = callPlayground(engine, script, { ...edit, lang, goal, setup, commands,
-      everyStep: this.isGuided && !edit, newest: this.shows("batch") }, call);
+      everyStep: this.isGuided && !edit, newest: this.shows("batch"),
+      ...this.shows("evidence") && { evidence: true } }, call);
     const isAwaited = edit || script !== this.shown?.script;
     if (isAwaited) this.cluster?.player.headlineRow.waitFor(reply, edit?.edit === "run");
     return reply;

@@ -1,7 +1,7 @@
 // Reads an author's slot="slider", and finds the mistakes in it. It needs no DOM.
 
 import { shorten } from "../i18n.js";
-import { dedent, namesIn, textOf } from "./lesson.js";
+import { dedent, descendants, namesIn, textOf } from "./lesson.js";
 import {
   MAX_REPEATS, MAX_VALUES, REPEAT_MARK, VALUE_MARK, listValues, selectValues,
 } from "./slider-notation.js";
@@ -12,10 +12,6 @@ import {
 
 /** @typedef {{ plan: SliderPlan, words: SliderWords }} SliderSource */
 /** @typedef {{ node: Markup, attribute: string, message: string }} Mistake */
-
-/** @type {(parent: Markup) => Markup[]} */
-const descendants = ({ children }) =>
-  children.flatMap((child) => typeof child === "string" ? [] : [child, ...descendants(child)]);
 
 /** @type {(parent: Markup, slot: string) => Markup[]} */
 const slotted = (parent, slot) => descendants(parent).filter(({ props }) => props.slot === slot);

@@ -16,8 +16,8 @@ import { readSlider, sliderMistake } from "./slider-markup.js";
 
 /** The controls that the page carries out, and so the engine's table does not list. */
 const PAGE_CONTROLS = ["play", "undo", "reset", "examples", "share", "download", "embed"];
-const VIEWS = ["picture", "log", "cluster", "script", "transcript", "expected", "bytes", "batch",
-  ...Object.keys(SWEEPS)];
+const VIEWS = ["picture", "log", "cluster", "evidence", "script", "transcript", "expected", "bytes",
+  "batch", ...Object.keys(SWEEPS)];
 const DEFAULTS = {
   controls: "record send drop-ack retry crash restart play undo reset",
   views: "picture script bytes",
@@ -122,6 +122,7 @@ export async function sourceOf(t, markup, file) {
     return names;
   };
   const [controls, views] = [list("controls"), list("views")];
+  if (views.includes("evidence") && !views.includes("cluster")) views.push("cluster");
   const icons = Object.fromEntries((attribute("icons")?.match(/[^\s,]+/g) ?? []).map((pair) => {
     const equals = pair.lastIndexOf("=");
     if (equals < 1) {
