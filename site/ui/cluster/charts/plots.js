@@ -7,7 +7,7 @@ import { measure } from "../../stage/text.js";
 import { SECOND, durationText, rounded } from "./axis.js";
 
 /** @import { Child } from "../../dom.js" */
-/** @import { Box } from "../../stage/geometry.js" */
+/** @import { Box, Point } from "../../stage/geometry.js" */
 /** @import { Translate } from "../../types.js" */
 /** @import { Column } from "./series.js" */
 
@@ -70,6 +70,19 @@ function barOf({ left, right }, part, box) {
 /** @type {(bars: Box[], colour: string) => Child} one element, however many they are */
 const barsView = (bars, colour) => path(bars.filter((bar) => bar.h > 0).map(({ x, y, w, h }) =>
   `M${point(x, y)}l${point(w, 0)} ${point(0, h)} ${point(-w, 0)}z`).join(""), colour);
+
+/**
+ * Draws a line, and fills the area under it.
+ * @param {Point[]} points
+ * @param {number} bottom
+ */
+export function areaView(points, bottom) {
+  const [first] = points;
+  if (!first) return null;
+  const outline = `M${points.map(([x, y]) => point(x, y)).join("L")}`;
+  return [path(`${outline}V${bottom}H${first[0].toFixed(1)}z`, "indigo-bg"),
+    path(outline, "none", "indigo", { "stroke-width": 2, "stroke-linejoin": "round" })];
+}
 
 /** Writes labels inside a box, where they cover neither a shape nor each other. */
 class Labels {
@@ -193,10 +206,9 @@ function lag(_, columns, box) {
   const bottom = box.y + box.h;
   const yOf = (/** @type {number} */ value) =>
     bottom - Math.max(value, 0) / Math.max(most, LEAST_LAG) * (box.h - TEXT_HEIGHT + 4);
-  const outline = `M${point(box.x, bottom)}`
-    + columns.map((column) => `L${point(column.right, yOf(column.peakLag))}`).join("");
-  return [path(`${outline}V${bottom}z`, "indigo-bg"),
-    path(outline, "none", "indigo", { "stroke-width": 2, "stroke-linejoin": "round" }),
+  /** @type {Point[]} */
+  const points = columns.map((column) => [column.right, yOf(column.peakLag)]);
+  return [areaView([[box.x, bottom], ...points], bottom),
     most > 0 && new Labels(box, []).write(commas(most),
       (w) => [peak.right - w / 2, peak.right - w - 4, peak.right], yOf(most) - TEXT_HEIGHT - 1,
       VALUE)];
