@@ -46,7 +46,7 @@ export class WindowLayout {
       state: isTimed ? "in-kafka-mode" : "",
       player: [this.header(isTimed), isTimed ? retry : layout.controls(),
         layout.player(isTimed ? this.phoneButtons() : undefined)],
-      lanes: [!isTimed && player.lanesView(), layout.extras(source)],
+      lanes: [isTimed ? layout.evidence() : player.lanesView(), layout.extras(source)],
       details: [alert, this.examples(), playground.bytes && layout.bytes.view(),
         layout.script(layout.verdict(), confirmation(playground)), layout.paper()],
     });
