@@ -42,7 +42,7 @@ var layers = []string{
 	"internal/server/broker",
 	"internal/view/story internal/view/storytest",
 	"internal/view/transcript internal/view/kafkanote",
-	"internal/view/report",
+	"internal/view/report internal/view/evidence",
 	"internal/view/model internal/play/control",
 	"internal/play/syntax",
 	"internal/event internal/play/assignor internal/play/isolation",

@@ -1099,6 +1099,51 @@ export interface StoryTables {
   marks: { timeMs: number; kind: string; label: string; short: string; weight: number };
   /** In Kafka mode: the situation and its cause, as `lead`, a space and `rest`. The id is "now". */
   headlines: { lead: string; rest: string };
+  /**
+   * Evidence: a line of a client's log. Rows are only added, in the order of time. Only a
+   * playground in Kafka mode that shows the view `evidence` has this table and the next five.
+   */
+  logLines: {
+    actor: string; timeMs: number; level: "INFO" | "WARN" | "ERROR";
+    /** Kafka's name of an error code or an exception, which `text` does not repeat. */
+    error: string | null;
+    text: string;
+  };
+  /** Evidence: a row of `kafka-consumer-groups --describe`. The tool prints null as "-". */
+  groupOffsets: {
+    group: string; topic: string; partition: number;
+    currentOffset: number | null; logEndOffset: number | null; lag: number | null;
+    consumerId: string | null; host: string | null; clientId: string | null;
+  };
+  /** Evidence: a row of `kafka-consumer-groups --describe --state`. The id is the group's name. */
+  groupStates: {
+    group: string;
+    /** A broker's name. It is null for a coordinator outside the brokers. */
+    coordinator: string | null;
+    strategy: string | null;
+    /** It is null if the tool cannot get the group's state either. */
+    state: string | null;
+    members: number;
+    /** The tool's warning or error. */
+    notice: string | null;
+    /** False if the tool fails. The group has no `groupOffsets` then. */
+    available: boolean;
+  };
+  /** Evidence: the heading of a topic in `kafka-topics --describe`. The id is the topic's name. */
+  topicConfigs: {
+    topic: string; topicId: string; partitionCount: number; replicationFactor: number;
+    configs: string;
+  };
+  /** Evidence: a partition in `kafka-topics --describe`, with texts such as "A,B" and "none". */
+  topicPartitions: {
+    topic: string; partition: number;
+    leader: string; replicas: string; isr: string; elr: string; lastKnownElr: string;
+  };
+  /**
+   * Evidence: a line of a chart, whose value changes only at the end of a second. `line` is the
+   * name of a group, a partition or a broker, or "".
+   */
+  metrics: { chart: string; line: string; value: number };
 }
 
 /** A state change. It creates or updates a row, or removes the row if `set` is null. */

@@ -235,6 +235,8 @@ export type PlaygroundRequest = (PlaygroundEdit | {}) & {
   commands?: string;
   /** describe the controls before each step too */
   everyStep: boolean;
+  /** add the evidence tables to a story in Kafka mode */
+  evidence?: boolean;
   newest: boolean;
 };
 

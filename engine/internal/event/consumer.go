@@ -22,6 +22,7 @@ type (
 		InstanceID                string // of a static member
 		AutoCommit, ReadCommitted bool
 		Settings                  LoopSettings // in step mode, always the defaults
+		Given                     []string     // in Kafka mode: the script's settings, as NAME=VALUE
 	}
 
 	// Subscribed is a consumer having added a topic, or new partitions of one, to those that it reads.
@@ -64,7 +65,8 @@ type (
 	// it is in a rebalance, or out of the group.
 	Committed struct {
 		Commit
-		Sent bool
+		Sent    bool
+		Outcome kerr.Code // as the consumer sees it, which differs from Err if the response is lost
 	}
 
 	// ConsumerExited is the end of a process that has closed its consumer. It loses the records that

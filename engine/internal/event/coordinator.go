@@ -11,7 +11,10 @@ import (
 type (
 	// OffsetsLogCreated follows the first topic's partitions, unless there are too few brokers. All
 	// replicas are in sync, and the first leads.
-	OffsetsLogCreated struct{ Replicas []replica.ID }
+	OffsetsLogCreated struct {
+		Topic    TopicCreated
+		Replicas []replica.ID
+	}
 
 	// OffsetsLogChanged is a decision of the controller about that log.
 	OffsetsLogChanged struct{ PartitionChanged }
@@ -55,12 +58,15 @@ type (
 	}
 
 	// CoordinatorMissing is a consumer's search for the coordinator failing. It keeps trying, without
-	// further events until CoordinatorFound.
+	// another such event until CoordinatorFound.
 	CoordinatorMissing struct {
 		Consumer Consumer
 		Broker   string    // that was named, and cannot be reached; or ""
 		Err      kerr.Code // of FindCoordinator, if no broker was named
 	}
+
+	// CoordinatorStillMissing reports that a later attempt of that search has failed in another way.
+	CoordinatorStillMissing struct{ CoordinatorMissing }
 )
 
 // GroupOffsets is a group's committed offsets in some partitions.

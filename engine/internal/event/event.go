@@ -31,15 +31,18 @@ type (
 
 	// TopicCreated comes before the topic's partitions.
 	TopicCreated struct {
-		Name     string
-		Settings meta.Settings
+		Name      string
+		ID        [16]byte
+		Settings  meta.Settings
+		Overrides []meta.Override // the settings that it has of its own
 	}
 
 	// PartitionCreated is a topic's next partition, before any broker opens it.
 	PartitionCreated struct {
-		Topic  string
-		Leader replica.ID
-		ISR    replica.Set
+		Topic    string
+		Leader   replica.ID
+		ISR      replica.Set
+		Replicas []replica.ID // the preferred leader is first
 	}
 
 	// Elected is the start of a leader epoch.

@@ -7,9 +7,10 @@ type (
 	// TopicAltered reports that the controller has stored new settings for a topic. Each broker
 	// applies them when its metadata arrives.
 	TopicAltered struct {
-		Topic    string
-		Changed  []meta.Override // empty if the topic already had these values as its own
-		Settings meta.Settings   // all of the topic's, after the change
+		Topic     string
+		Changed   []meta.Override // empty if the topic already had these values as its own
+		Settings  meta.Settings   // all of the topic's, after the change
+		Overrides []meta.Override // all that it has of its own
 	}
 
 	// Slowed reports how much longer each fetch of a broker's followers takes from now on.

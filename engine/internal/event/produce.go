@@ -17,6 +17,7 @@ type (
 		Idempotent      bool
 		TransactionalID string
 		Settings        meta.ProducerSettings // only in Kafka mode
+		Given           []string              // in Kafka mode: the script's settings, as NAME=VALUE
 		Owner           Consumer              // whose dead letters it sends, if any
 	}
 

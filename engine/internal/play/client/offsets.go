@@ -130,7 +130,7 @@ func (c *Consumer) SendCommit(commit Commit, done func(outcome kerr.Code, wasSki
 	}
 	x.done = func(outcome kerr.Code) {
 		if !x.isRoutine {
-			c.cluster.Emit(nil, event.Committed{Commit: e, Sent: true})
+			c.cluster.Emit(nil, event.Committed{Commit: e, Sent: true, Outcome: outcome})
 		}
 		done(outcome, x.isRoutine)
 	}
@@ -169,7 +169,7 @@ func (m *Member) CheckCommit(commit Commit, hasAssignment bool) (outcome kerr.Co
 	default:
 		return kerr.None, true
 	}
-	m.cluster.Emit(nil, event.Committed{Commit: e})
+	m.cluster.Emit(nil, event.Committed{Commit: e, Outcome: e.Err})
 	return e.Err, false
 }
 

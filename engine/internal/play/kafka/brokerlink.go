@@ -26,6 +26,7 @@ type brokerLink struct {
 	// The search.
 	lookup        *findCoordinatorCall // from the request until a turn has handled its outcome
 	failedLookups int
+	lastFailure   event.CoordinatorMissing
 	nextLookupMs  int64
 
 	// What has happened since the last turn. A frozen process notices none of it.
@@ -92,13 +93,16 @@ func (k *brokerLink) endLookup() {
 	}
 }
 
-// retryLookup backs off. Only the first failure in a row leaves an event.
+// retryLookup backs off. A failure that is the same as the one before it leaves no event.
 func (k *brokerLink) retryLookup(e event.CoordinatorMissing) {
 	l := k.loop
+	e.Consumer = l.Self()
 	if k.failedLookups == 0 {
-		e.Consumer = l.Self()
 		l.cluster.Emit(nil, e)
+	} else if e != k.lastFailure {
+		l.cluster.Emit(nil, event.CoordinatorStillMissing{CoordinatorMissing: e})
 	}
+	k.lastFailure = e
 	k.nextLookupMs = l.cluster.NowMs() + backoff(consumerBackoffMs, maxBackoffMs, k.failedLookups)
 	k.failedLookups++
 }

@@ -86,7 +86,12 @@ func (c *Cluster) AlterTopic(t *meta.Topic, overrides []meta.Override) error {
 	if err != nil {
 		return err
 	}
-	c.Emit(nil, event.TopicAltered{Topic: t.Name, Changed: changed, Settings: *t.Settings()})
+	c.Emit(nil, event.TopicAltered{
+		Topic:     t.Name,
+		Changed:   changed,
+		Settings:  *t.Settings(),
+		Overrides: t.Overrides(),
+	})
 	c.controller.TopicAltered(t, changed, c.NowMs())
 	c.controller.publish()
 	return nil

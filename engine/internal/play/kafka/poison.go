@@ -156,7 +156,7 @@ func (h *errorHandler) sendDeadLetter(record batch.NewRecord) {
 	l := h.loop
 	if h.deadLetters == nil || !h.deadLetters.takesRecords() {
 		settings, _ := meta.ResolveProducer(nil) // the defaults are valid
-		h.deadLetters = l.cluster.newSender(l.Name+event.DeadLetterSuffix, settings, l.Self())
+		h.deadLetters = l.cluster.newSender(l.Name+event.DeadLetterSuffix, settings, l.Self(), nil)
 		h.deadLetters.onIdle = l.network.scheduleTurn
 	}
 	topic := l.cluster.Metadata().Topic(l.Topic + event.DeadLetterSuffix)

@@ -42,13 +42,13 @@ type Sender struct {
 
 // NewSender starts a producer. If one with this name is running, that is closed as if another
 // thread had called close(): it stops lingering, and ends after its last callback. Its loads move
-// to the new producer.
-func (c *Cluster) NewSender(name string, settings meta.ProducerSettings) *Sender {
-	return c.newSender(name, settings, event.Consumer{})
+// to the new producer. given lists the settings for its log: see event.ProducerStarted.
+func (c *Cluster) NewSender(name string, settings meta.ProducerSettings, given ...string) *Sender {
+	return c.newSender(name, settings, event.Consumer{}, given)
 }
 
 func (c *Cluster) newSender(name string, settings meta.ProducerSettings,
-	owner event.Consumer) *Sender {
+	owner event.Consumer, given []string) *Sender {
 	if old, ok := c.senders[name]; ok {
 		old.producer.Replaced = true
 		old.network.scheduleTurn()
@@ -68,6 +68,7 @@ func (c *Cluster) newSender(name string, settings meta.ProducerSettings,
 		Acks:       settings.Acks,
 		Idempotent: settings.Idempotent,
 		Settings:   settings,
+		Given:      given,
 		Owner:      owner,
 	})
 	s.timer = c.NewTimer(sim.TimeoutsTurn, s.runTurn)

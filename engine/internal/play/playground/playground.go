@@ -126,7 +126,7 @@ type playground struct {
 func newPlayground(script string, request map[string]string) *playground {
 	words := narration.Language{Thai: request["lang"] == "th"}
 	s := run.New(run.Options{Thai: words.Thai, JSON: true, Story: true, Goal: request["goal"],
-		Playground: true})
+		Playground: true, Evidence: request["evidence"] == "true"})
 	return &playground{Session: s, request: request, script: script, words: words,
 		rules: run.NewRules(words, request["setup"], request["commands"])}
 }

@@ -83,6 +83,7 @@ func (s *kafkaMode) startConsumer(c *command) *Error {
 	description := s.describeConsumer(name, c)
 	description.AutoCommit = c.AutoCommits()
 	description.Settings = s.loopSettings(c)
+	description.Given = c.ClientConfig(s.given)
 	loop, err := s.kafka.NewLoop(description)
 	if err != nil {
 		return s.failure(c, err)

@@ -14,7 +14,7 @@ var errOwnedProducer = message{"{0} runs in the process of {1}: write kill {1}",
 
 func (s *kafkaMode) startProducer(c *command) *Error {
 	settings, _ := c.ProducerSettings() // the parser has refused a conflict
-	s.kafka.NewSender(c.Get("NAME").Text, settings)
+	s.kafka.NewSender(c.Get("NAME").Text, settings, c.ClientConfig(nil)...)
 	return nil
 }
 

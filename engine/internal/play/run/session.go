@@ -36,11 +36,14 @@ const maxOperations = 50_000_000
 // grows past any limit.
 const yieldEvery = 16
 
-// Options control a run. See scenario.Options for all but the last three.
+// Options control a run. See scenario.Options for the first five.
 type Options struct {
 	Thai, JSON, Story bool
 	MaxBytes          int64
 	Goal              string
+
+	// Evidence adds the clients' logs, the tools' tables and the metrics to a story in Kafka mode.
+	Evidence bool
 
 	// Unwatched builds no transcript and no notes, for a caller that wants only Errors and Model.
 	Unwatched bool
@@ -114,6 +117,7 @@ func New(o Options) *Session {
 	}
 	if o.Story {
 		s.story = story.New(words, o.MaxBytes)
+		s.story.HasEvidence = o.Evidence
 	}
 	return s
 }

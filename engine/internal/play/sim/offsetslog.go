@@ -39,12 +39,7 @@ func (c *Cluster) createOffsetsLog() {
 	p := t.Partitions()[0]
 	c.offsetsLog = p
 	c.addToNodes(p)
-
-	var created event.OffsetsLogCreated
-	for place := range p.ReplicationFactor() {
-		created.Replicas = append(created.Replicas, p.ReplicaAt(place))
-	}
-	c.Emit(nil, created)
+	c.Emit(nil, event.OffsetsLogCreated{Topic: topicCreated(t), Replicas: p.Assignment()})
 }
 
 // isHidden reports whether the events of a partition are left out. p may be nil.

@@ -61,10 +61,24 @@ func (c *Cluster) host(partitions []*meta.Partition) (err error) {
 func (c *Cluster) addReplicas(partitions []*meta.Partition) {
 	for _, p := range partitions {
 		if p.Index == 0 {
-			c.Emit(nil, event.TopicCreated{Name: p.Topic.Name, Settings: *p.Topic.Settings()})
+			c.Emit(nil, topicCreated(p.Topic))
 		}
 		c.addToNodes(p)
-		c.Emit(p, event.PartitionCreated{Topic: p.Topic.Name, Leader: p.Leader, ISR: p.ISR})
+		c.Emit(p, event.PartitionCreated{
+			Topic:    p.Topic.Name,
+			Leader:   p.Leader,
+			ISR:      p.ISR,
+			Replicas: p.Assignment(),
+		})
+	}
+}
+
+func topicCreated(t *meta.Topic) event.TopicCreated {
+	return event.TopicCreated{
+		Name:      t.Name,
+		ID:        t.ID,
+		Settings:  *t.Settings(),
+		Overrides: t.Overrides(),
 	}
 }
 

@@ -29,6 +29,14 @@ func (p *Partition) ReplicaAt(place int) replica.ID {
 	return replica.ID((first + place) % brokers)
 }
 
+// Assignment returns all replicas in that order.
+func (p *Partition) Assignment() (all []replica.ID) {
+	for place := range p.ReplicationFactor() {
+		all = append(all, p.ReplicaAt(place))
+	}
+	return all
+}
+
 // Replicas returns the brokers in the assignment.
 func (p *Partition) Replicas() (all replica.Set) {
 	for place := range p.ReplicationFactor() {

@@ -125,9 +125,12 @@ type Partition struct {
 	Epoch    int32
 	ISR      replica.Set
 
+	Assignment []replica.ID // the preferred leader is first
+
 	// In Kafka mode.
 	Leaderless bool
 	ELR        replica.Set
+	LastKnown  replica.Set // see meta.Leadership
 	Sends      Sends
 	waiting    []*Record // from the oldest one that has had no callback
 
@@ -186,6 +189,7 @@ func (m *Model) applyMetadata(e event.Event) {
 	case event.PartitionCreated:
 		t := m.Topic(what.Topic)
 		p = &Partition{Name: e.Partition, Topic: t, Index: int32(len(t.Partitions)), ISR: what.ISR}
+		p.Assignment = what.Replicas
 		for _, b := range m.Brokers {
 			l := &Log{Broker: b, Partition: p, model: m, Windows: map[int64]event.Window{},
 				Knows: meta.UnknownLeadership}
@@ -200,6 +204,7 @@ func (m *Model) applyMetadata(e event.Event) {
 		p.ISR = what.To
 	case event.PartitionChanged:
 		p.Epoch, p.ISR, p.ELR = what.To.Epoch, what.To.ISR, what.To.ELR
+		p.LastKnown = what.To.LastKnown
 		if p.Leaderless = what.To.Leader == meta.NoLeader; !p.Leaderless {
 			p.Leader = p.Replicas[what.To.Leader]
 		}
@@ -213,11 +218,14 @@ func (m *Model) applyMetadata(e event.Event) {
 func (m *Model) alterTopic(e event.TopicAltered) {
 	if e.Topic == meta.OffsetsTopic {
 		m.OffsetsLog.MinISR = min(int(e.Settings.MinISR), m.OffsetsLog.Replicas.Len())
+		m.OffsetsLog.Topic.Settings = e.Settings
+		m.OffsetsLog.Topic.Overrides = e.Overrides
 		return
 	}
 	t := m.Topic(e.Topic)
 	t.FormerMinISR = t.Partitions[0].MinISR()
 	t.Settings = e.Settings
+	t.Overrides = e.Overrides
 }
 
 // Broker returns the broker of that name, or nil. The same goes for Topic and Partition.

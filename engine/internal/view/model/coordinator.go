@@ -16,6 +16,10 @@ type OffsetsLog struct {
 	Replicas, ISR replica.Set
 	MinISR        int
 	Leader        *Broker // the coordinator, even if it is down; nil for none
+
+	Topic          event.TopicCreated // with its current settings
+	Assignment     []replica.ID
+	ELR, LastKnown replica.Set
 }
 
 // HostsGroups reports whether the coordinator is meant to be one of the brokers.
@@ -36,11 +40,15 @@ func (m *Model) applyCoordinator(what any) {
 		for _, id := range what.Replicas {
 			log.Replicas |= replica.Of(id)
 		}
+		log.Topic = what.Topic
+		log.Assignment = what.Replicas
 		log.ISR = log.Replicas
 		log.MinISR = min(int(m.Settings.MinISR), len(what.Replicas))
 		log.Leader = m.Brokers[what.Replicas[0]]
 	case event.OffsetsLogChanged:
 		log.ISR = what.To.ISR
+		log.ELR = what.To.ELR
+		log.LastKnown = what.To.LastKnown
 		log.Leader = nil
 		if what.To.Leader != meta.NoLeader {
 			log.Leader = m.Brokers[what.To.Leader]

@@ -186,18 +186,7 @@ func recordNames(words narration.Language, all []*model.Record) string {
 
 func recordName(r *model.Record) string {
 	if r.Value == nil && r.Key != nil {
-		return quoteShort(r.Key) + "=null"
+		return syntax.QuoteShort(r.Key) + "=null"
 	}
-	return quoteShort(r.Value)
-}
-
-func quoteShort(data []byte) string {
-	const maxCharacters = 24
-	count := 0
-	for i := range string(data) {
-		if count++; count > maxCharacters {
-			return syntax.Quote(data[:i]) + "…"
-		}
-	}
-	return syntax.Quote(data)
+	return syntax.QuoteShort(r.Value)
 }

@@ -31,6 +31,7 @@ type kafkaMode struct {
 	senders    *senderRows
 	polls      *pollRows
 	cluster    *clusterRows
+	evidence   *evidenceRows // may be nil
 	reporter   *report.Reporter
 
 	draft         *draft         // traffic's draft, which takes all changes at first
@@ -45,7 +46,7 @@ var goneWithoutAck = narration.Message{
 	"{0} ยังไม่ได้ ack และไม่อยู่ใน log แล้ว เพราะ{1}",
 }
 
-func newKafkaMode(c *common) *kafkaMode {
+func newKafkaMode(c *common, hasEvidence bool) *kafkaMode {
 	reporter := report.New(c.model, c.words.Language)
 	d := newDispatcher(c)
 	traffic := newTrafficNarrator(c, reporter)
@@ -71,6 +72,9 @@ func newKafkaMode(c *common) *kafkaMode {
 		reporter:   reporter,
 		draft:      traffic.draft,
 	}
+	if hasEvidence {
+		m.evidence = newEvidenceRows(c)
+	}
 
 	c.partitions.roleFields = func(l *log) []any {
 		return []any{"role", string(l.Role()), "zombie", l.IsZombie()}
@@ -91,6 +95,8 @@ func newKafkaMode(c *common) *kafkaMode {
 func (m *kafkaMode) begin(setup *entry) {
 	m.cluster.show(setup)
 	m.gauges.show(setup)
+	m.evidence.show(setup)
+	m.evidence.showMetrics(setup)
 }
 
 func (m *kafkaMode) before(e event.Event) {
@@ -123,6 +129,7 @@ func (m *kafkaMode) after(e event.Event) {
 	}
 	m.traffic.sumUp()
 	m.gauges.showTotals(m.draft.entry)
+	m.evidence.show(m.draft.entry)
 	for _, it := range items {
 		m.marks.showNews(m.draft.entry, it, e.What)
 		news := m.timeline.add(it.Kind, nil)
@@ -159,13 +166,15 @@ func (m *kafkaMode) updateRows(e event.Event) {
 	m.cluster.reviewLogs(draft, e)
 	m.marks.showGroupStart(draft, e.What)
 	m.gauges.follow(e)
+	m.evidence.follow(e)
 	m.total.Add(m.model, e.What)
 }
 
 // passSeconds moves the clock, and ends each second on the way. It skips the rest once the gauges
 // can no longer change without an event.
 func (m *kafkaMode) passSeconds(untilMs int64) {
-	isStalled := m.model.HasHadLoad && m.model.Sends.Waiting() > 0
+	hasCharts := m.model.HasHadLoad || m.evidence != nil
+	isStalled := hasCharts && m.model.Sends.Waiting() > 0
 	for passed := 0; m.gauges.secondEnd() < untilMs && !m.tables.isFull(); passed++ {
 		if passed > model.PaceSeconds && !isStalled {
 			break
@@ -174,6 +183,7 @@ func (m *kafkaMode) passSeconds(untilMs int64) {
 		m.flushTraffic()
 		m.timeline.dropIdle()
 		m.gauges.endSecond()
+		m.evidence.endSecond()
 		m.timeline.nowMs++
 	}
 	m.timeline.nowMs = untilMs
@@ -182,7 +192,13 @@ func (m *kafkaMode) passSeconds(untilMs int64) {
 // flushTraffic updates the gauges, and moves all changes so far to entries.
 func (m *kafkaMode) flushTraffic() {
 	m.gauges.show(m.draft.entry)
-	m.traffic.flush()
+	m.evidence.show(m.draft.entry)
+	changes := len(m.draft.changes)
+	if m.timeline.nowMs == m.gauges.secondEnd() {
+		m.evidence.showMetrics(m.draft.entry)
+	}
+	hasNewMetrics := len(m.draft.changes) > changes
+	m.traffic.flush(hasNewMetrics)
 }
 
 func (m *kafkaMode) endPart(part Part) {

@@ -121,7 +121,7 @@ func TestChangesWithoutASentenceJoinOnlyARecentEntry(t *testing.T) {
 		traffic := newTrafficNarrator(f.common, report.New(f.model, f.words.Language))
 		f.timeline.nowMs = nowMs
 		f.tables.set(traffic.draft.entry, row{"t", "1"}, "a", 1)
-		traffic.flush()
+		traffic.flush(false)
 		f.wantField(row{"t", "1"}, "a", "1")
 		got := f.timeline.last().kind
 		if got != want {

@@ -33,6 +33,9 @@ type Story struct {
 	cluster *common // nil until Begin
 	mode    mode    // nil until Begin
 
+	// HasEvidence adds the tables of package evidence in Kafka mode. Set it before Begin.
+	HasEvidence bool
+
 	// isFollowing is decided once for each event, so that an event that reaches the size limit
 	// is still finished.
 	isFollowing bool
@@ -72,7 +75,7 @@ func (s *Story) Begin(m *model.Model) {
 	}
 	s.cluster = newCommon(s.output, m)
 	if m.Settings.KafkaMode {
-		s.mode = newKafkaMode(s.cluster)
+		s.mode = newKafkaMode(s.cluster, s.HasEvidence)
 	} else {
 		s.mode = newStepMode(s.cluster)
 	}
@@ -161,8 +164,9 @@ func (s *Story) LastPart() jsonenc.Array { return s.timeline.lastPart() }
 // Count returns the number of entries in the steps that have ended.
 func (s *Story) Count() int { return len(s.timeline.ended) }
 
-// Size returns the size in bytes of the JSON of the steps that have ended.
-func (s *Story) Size() int { return len(s.timeline.steps) }
+// Size returns the size in bytes of the JSON of the steps that have ended, less that of the
+// evidence so far.
+func (s *Story) Size() int { return len(s.timeline.steps) - s.tables.evidenceBytes }
 
 // Complete reports whether every step was within the size limit.
 func (s *Story) Complete() bool { return !s.timeline.limit.isReached }

@@ -17,6 +17,8 @@ type tables struct {
 	added   []row          // every row of the current cluster, even if it has been removed
 	shown   map[row][]any  // the fields that were last passed to show
 	buffer  []byte         // reused to avoid an allocation
+
+	evidenceBytes int // the size of the encoded changes to the tables of evidenceRows
 }
 
 func newTables(limit *sizeLimit) *tables {
@@ -93,6 +95,9 @@ func (t *tables) encode(e *entry, r row, fields any) {
 	before := len(e.changes)
 	e.changes.Add(jsonenc.Object{"table", r.table, "id", r.id, "set", fields})
 	t.limit.spend(len(e.changes) - before)
+	if isEvidenceTable(r.table) {
+		t.evidenceBytes += len(e.changes) - before
+	}
 }
 
 // show creates a row, or changes the fields that differ from the last call for that row. Every call

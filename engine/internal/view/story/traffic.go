@@ -120,8 +120,8 @@ func (n *trafficNarrator) publishAll(e *entry) {
 }
 
 // flush empties the draft. Changes that have no sentence of their own go to the last entry, if that
-// is recent.
-func (n *trafficNarrator) flush() {
+// is recent. With keepsTime, it must be of the same millisecond.
+func (n *trafficNarrator) flush(keepsTime bool) {
 	n.isCutting = false
 	if n.routine < len(n.draft.changes) {
 		n.markRoutine()
@@ -132,8 +132,9 @@ func (n *trafficNarrator) flush() {
 	}
 	last := n.timeline.lastKept()
 	unanswered := n.model.Sends.Waiting()
+	isRecent := last != nil && n.routineMs-last.timeMs < trafficMs
 	switch {
-	case last != nil && n.routineMs-last.timeMs < trafficMs:
+	case isRecent && (!keepsTime || last.timeMs == n.routineMs):
 		n.publish(last, n.routine)
 	case unanswered > 0:
 		n.add(n.words.say("waiting", "รอ"), n.reporter.Sum(n.counts, unanswered))

@@ -1,0 +1,140 @@
+package evidence
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/view/model"
+)
+
+// sendTraffic is the routine work of a producer since its last line about that.
+type sendTraffic struct {
+	sent        int
+	keys        map[keyRoute]int // the number of records
+	acks        []*ackRange
+	unconfirmed int // the records that have succeeded without an offset, as with acks=0
+}
+
+// keyRoute is a key, and a partition to which it has gone.
+type keyRoute struct{ key, partition string }
+
+// ackRange has the rising offsets that one broker has acknowledged in a partition.
+type ackRange struct {
+	offsetRange
+	broker    string
+	slowestMs int64
+}
+
+func (p *producerLog) countSent(records int) {
+	p.traffic.sent += records
+	p.waiting += records
+	p.markDue()
+}
+
+func (p *producerLog) countKey(r *model.Record) {
+	if r.Key == nil {
+		return
+	}
+	if p.traffic.keys == nil {
+		p.traffic.keys = map[keyRoute]int{}
+	}
+	p.traffic.keys[keyRoute{string(r.Key), r.Partition.Name}]++
+	p.markDue()
+}
+
+func (p *producerLog) countAck(first *model.Record, e event.Completed) {
+	p.markDue()
+	if e.BaseOffset < 0 {
+		p.traffic.unconfirmed += len(e.Records)
+		return
+	}
+	var current *ackRange
+	for _, acks := range p.traffic.acks {
+		if acks.partition == first.Partition.Name {
+			current = acks
+		}
+	}
+	broker := first.Outgoing.To.Name
+	if current == nil || current.broker != broker || e.BaseOffset <= current.last {
+		offsets := offsetRange{partition: first.Partition.Name, first: e.BaseOffset}
+		current = &ackRange{offsetRange: offsets, broker: broker}
+		p.traffic.acks = append(p.traffic.acks, current)
+	}
+	current.last = e.BaseOffset + int64(len(e.Records)) - 1
+	current.slowestMs = max(current.slowestMs, p.logs.nowMs-first.SentMs)
+}
+
+var (
+	sentRecords = message{"Sent {0:record}.", "ส่ง {0} record"}
+	allKeys     = message{"Keys: {0}.", "key: {0}"}
+	topKeys     = message{"Top keys: {0}.", "key ที่พบบ่อย: {0}"}
+	gotAcks     = message{"Acks: {0}.", "ได้ ack: {0}"}
+	ackedBy     = message{"{0} from {1} within {2}", "{0} จาก {1} ภายใน {2}"}
+	unconfirmed = message{
+		"{0:record} succeeded without an offset.",
+		"สำเร็จโดยไม่ได้ offset {0} record"}
+	stillWaiting = message{"Still waiting: {0:record}.", "ยังรออยู่ {0} record"}
+)
+
+func (p *producerLog) writeTraffic() {
+	t := p.traffic
+	p.traffic = sendTraffic{}
+	var parts []string
+	if t.sent > 0 {
+		parts = append(parts, p.say(sentRecords, t.sent))
+	}
+	if t.keys != nil {
+		parts = append(parts, p.keysText(t.keys))
+	}
+	if t.acks != nil {
+		parts = append(parts, p.acksText(t.acks))
+	}
+	if t.unconfirmed > 0 {
+		parts = append(parts, p.say(unconfirmed, t.unconfirmed))
+	}
+	if parts == nil {
+		return
+	}
+	if p.waiting > 0 {
+		parts = append(parts, p.say(stillWaiting, p.waiting))
+	}
+	p.writeSummary(parts)
+}
+
+// keysText lists all keys if they are few, and otherwise the commonest.
+func (p *producerLog) keysText(counts map[keyRoute]int) string {
+	const few, top = 6, 3
+	var routes []*keyRoute
+	for route := range counts {
+		routes = append(routes, &route)
+	}
+	slices.SortFunc(routes, func(a, b *keyRoute) int {
+		byCount := counts[*b] - counts[*a]
+		return cmp.Or(byCount, compareNames(a.key, b.key), compareNames(a.partition, b.partition))
+	})
+	template := allKeys
+	if len(routes) > few {
+		template = topKeys
+		routes = routes[:top]
+	}
+	var items []string
+	for _, route := range routes {
+		key := syntax.QuoteShort([]byte(route.key))
+		items = append(items, key+" ×"+strconv.Itoa(counts[*route])+" → "+route.partition)
+	}
+	return p.say(template, list(items))
+}
+
+func (p *producerLog) acksText(all []*ackRange) string {
+	var items []string
+	for _, acks := range all {
+		items = append(items, p.say(ackedBy, p.rangeText(acks.offsetRange), acks.broker,
+			duration(acks.slowestMs)))
+	}
+	slices.Sort(items)
+	return p.say(gotAcks, strings.Join(items, "; "))
+}
