@@ -30,7 +30,7 @@ var setups = []string{
 }
 
 // withoutControl are the commands that no row of the table writes. The byte view writes flip.
-var withoutControl = []string{"flip", "fault", "show", "expect"}
+var withoutControl = []string{"flip", "fault", "show", "describe", "logs", "expect"}
 
 // plainLines are the buttons for Kafka mode's applications whose lines step mode accepts too.
 var plainLines = []string{"send-bad", "stop-group", "start-producer"}

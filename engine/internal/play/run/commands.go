@@ -37,6 +37,8 @@ func (s *runner) sharedActions() map[string]action {
 		"tear":   {run: s.onEach(s.tear), ready: s.canTear},
 		"flip":   {run: s.onEach(s.flip), ready: s.canFlip},
 		"show":   {run: s.show, ready: s.canShow},
+
+		"describe": {run: s.describe},
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -39,7 +40,7 @@ type foresight struct {
 
 // onlyObserves reports whether a command leaves the cluster to itself.
 func onlyObserves(c *command) bool {
-	return slices.Contains([]string{"wait", "expect", "show"}, c.Name())
+	return c.Name() == "wait" || slices.Contains(syntax.ReadOnlyCommands, c.Name())
 }
 
 // Foresee tells the session which commands it is about to run.

@@ -31,6 +31,7 @@ func (s *kafkaMode) actions() map[string]action {
 		"wait":   {run: s.waitWithinLimit, ready: s.canWait},
 		"expect": {run: s.expectBy(kafkaExpectations), ready: s.canExpect},
 		"fault":  {run: s.fault, ready: s.canAddFault},
+		"logs":   {run: s.printLogs, ready: s.canPrintLogs},
 
 		"producer": {run: s.startProducer},
 		"send":     {run: s.send, ready: s.canSend},

@@ -85,9 +85,11 @@ func (s *runner) names(kind string) []string {
 		return namesOf(m.Producers, func(p *model.Producer) string { return p.Name })
 	case "consumer":
 		return namesOf(m.Consumers, func(c *model.Consumer) string { return c.Name })
+	case "client":
+		return slices.Concat(s.names("consumer"), s.names("producer"))
 	case "process":
 		brokers := namesOf(m.Brokers, func(b *model.Broker) string { return b.Name })
-		return slices.Concat(brokers, s.names("consumer"), s.names("producer"))
+		return slices.Concat(brokers, s.names("client"))
 	case "group":
 		return namesOf(m.Groups, func(g *model.Group) string { return g.Name })
 	case "transactional id":

@@ -32,7 +32,7 @@ func finalState(t *testing.T, script string) (events []storytest.Event, state st
 }
 
 func TestACommandIsImpossibleExactlyIfItFails_CI(t *testing.T) {
-	names := []string{"config", "expect", "show"}
+	names := []string{"config", "expect", "show", "describe", "logs"}
 	for _, script := range []string{"", "send tea; crash; tear 1; restart --no-truncate",
 		"config replicas=2 partitions=2; send tea; crash A; elect B",
 		"consumer a --group g; consumer b --group g; consumer c --group g; rebalance; freeze b; " +

@@ -365,6 +365,21 @@ var specs = []spec{
 		isReadOnly: true,
 	},
 	{
+		name: "describe",
+		args: []param{{name: "argument", kind: kindChoice, hint: "groups|topics"}},
+		summary: message{"print the tables of kafka-consumer-groups or kafka-topics",
+			"แสดงตารางแบบ kafka-consumer-groups หรือ kafka-topics"},
+		isReadOnly: true,
+	},
+	{
+		name: "logs",
+		mode: kafkaMode,
+		args: []param{{name: "NAME", kind: kindName, hint: "client"}},
+		summary: message{"Kafka mode: print what a producer or a consumer has logged",
+			"Kafka mode: แสดง log ของ producer หรือ consumer"},
+		isReadOnly: true,
+	},
+	{
 		name: "expect", check: checkExpect, settings: expectations,
 		options: append(onLog(onOption, fromConsumer, groupOption), anyOrderOption),
 		summary: message{"check the log, the cluster, the consumer or the last request",

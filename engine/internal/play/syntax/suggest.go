@@ -17,7 +17,7 @@ var synonyms = map[string]string{
 	"partition": "isolate", "join": "rebalance", "close": "leave", "unsubscribe": "leave",
 	"pause": "freeze", "resume": "thaw", "unfreeze": "thaw", "rewind": "seek", "replay": "seek",
 	"group": "consumer NAME --group G", "transaction": "txn", "begin": "txn begin",
-	"abort": "txn abort", "rollback": "txn abort", "describe": "show", "status": "show",
+	"abort": "txn abort", "rollback": "txn abort", "status": "show",
 	"unplug": "crash", "disconnect": "isolate", "run": "wait", "reset": "seek",
 
 	"--partitions":       "topic NAME partitions=N",

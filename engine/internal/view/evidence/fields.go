@@ -2,7 +2,17 @@ package evidence
 
 import "kaenlog/engine/internal/text/jsonenc"
 
-// This file has the JSON that the story's tables share with the steps of describe.
+// This file has the JSON that the story's tables share with the steps of describe and logs.
+
+// Fields returns a row of logLines, without its actor.
+func (l Line) Fields() jsonenc.Object {
+	return jsonenc.Object{
+		"timeMs", l.TimeMs,
+		"level", string(l.Level),
+		"error", orNull(l.Error),
+		"text", l.Text,
+	}
+}
 
 // Fields returns a row of groupStates.
 func (g Group) Fields() jsonenc.Object {

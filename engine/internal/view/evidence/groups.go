@@ -48,13 +48,13 @@ var (
 		"TimeoutException: the tool could not get the end offset of {1} for group {0}.",
 		"TimeoutException: เครื่องมือขอ end offset ของ {1} ให้ group {0} ไม่ได้"}
 	unknownGroup = message{
-		"GroupIdNotFoundException: the coordinator does not know group {0}.",
+		"GroupIdNotFoundException: group {0} does not exist at the coordinator.",
 		"GroupIdNotFoundException: coordinator ไม่รู้จัก group {0}"}
 	emptyGroup = message{
-		"Nobody is a member of group {0} at the moment.",
+		"There are no active members in group {0}.",
 		"ตอนนี้ group {0} ไม่มี member"}
 	rebalancingGroup = message{
-		"Group {0} is in a rebalance, so its partitions may change owners.",
+		"Group {0} is rebalancing, so its partitions may change owners.",
 		"group {0} กำลัง rebalance เจ้าของ partition จึงอาจเปลี่ยน"}
 )
 

@@ -5,6 +5,7 @@ package evidence
 
 import (
 	"encoding/base64"
+	"slices"
 	"strings"
 
 	"kaenlog/engine/internal/event"
@@ -47,6 +48,11 @@ func DescribeTopics(m *model.Model) (all []Topic) {
 		all = append(all, topic)
 	}
 	return all
+}
+
+// HasRunningBroker reports whether a tool has anything to connect to.
+func HasRunningBroker(m *model.Model) bool {
+	return slices.ContainsFunc(m.Brokers, func(b *model.Broker) bool { return b.Up })
 }
 
 // ChangesTopics reports whether an event can change the result of DescribeTopics in Kafka mode.

@@ -99,12 +99,8 @@ func (er *evidenceRows) endSecond() {
 func (er *evidenceRows) showLines(e *entry) {
 	er.logs.Advance(er.timeline.nowMs)
 	for _, line := range er.newLines {
-		er.tables.add(e, row{"logLines", er.tables.newID("line")},
-			"actor", ActorID(line.Client),
-			"timeMs", line.TimeMs,
-			"level", string(line.Level),
-			"error", orNull(line.Error),
-			"text", line.Text)
+		fields := append(line.Fields(), "actor", ActorID(line.Client))
+		er.tables.add(e, row{"logLines", er.tables.newID("line")}, fields...)
 	}
 	er.newLines = er.newLines[:0]
 }

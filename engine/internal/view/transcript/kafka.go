@@ -7,6 +7,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/view/evidence"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/report"
 	"kaenlog/engine/trace"
@@ -16,7 +17,7 @@ import (
 
 // logCommands work on the logs themselves, and print what they do in step mode.
 var logCommands = []string{"topic", "fetch", "lookup", "fsync", "roll", "tear", "flip", "retain",
-	"compact", "show", "expect"}
+	"compact", "show", "describe", "logs", "expect"}
 
 var (
 	actsAlone = message{
@@ -34,6 +35,7 @@ func (w *Writer) observeKafka(e event.Event) (isDone bool) {
 		_, isFirst := e.What.(event.ClusterCreated)
 		return !isFirst
 	}
+	w.clientLogs.Observe(e)
 	items := w.reporter.Observe(e)
 	switch what := e.What.(type) {
 	case event.FetchEnded:
@@ -62,6 +64,8 @@ func (w *Writer) observeKafka(e event.Event) (isDone bool) {
 func (w *Writer) actingKafka() {
 	if w.reporter == nil {
 		w.reporter = report.New(w.model, w.words)
+		w.clientLogs = evidence.NewLogs(w.model, w.words, w.keepLogLine)
+		w.logTails = map[string]*evidence.Tail{}
 	}
 	w.step.printsNews = !slices.Contains(logCommands, w.step.command.Name())
 }

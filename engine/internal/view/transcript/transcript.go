@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/evidence"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/report"
 )
@@ -26,7 +27,10 @@ type Writer struct {
 	json     bool
 	maxBytes int64 // of the text and the JSON together
 
-	reporter *report.Reporter // only in Kafka mode, once the cluster is up
+	// These exist only in Kafka mode, once the cluster is up.
+	reporter   *report.Reporter
+	clientLogs *evidence.Logs
+	logTails   map[string]*evidence.Tail // by the client's name
 
 	step  step
 	text  []byte

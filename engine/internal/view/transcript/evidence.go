@@ -1,0 +1,188 @@
+package transcript
+
+import (
+	"cmp"
+	"strings"
+
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/textfmt"
+	"kaenlog/engine/internal/view/evidence"
+)
+
+// This file has the output of the commands describe and logs.
+
+var (
+	nothingToDescribe = message{
+		"There is no group yet: start one with consumer NAME --group G",
+		"ยังไม่มี group ให้เริ่มด้วย consumer NAME --group G"}
+	noBrokerToAsk = message{
+		"No broker is running, so kafka-topics would time out. This is the controller's view.",
+		"ไม่มี broker ทำงานอยู่ kafka-topics จริงจะ timeout ข้อมูลนี้มาจาก controller"}
+	olderLinesDropped = message{
+		"This leaves out {0:older line}.",
+		"ไม่แสดง {0} บรรทัดที่เก่ากว่านี้"}
+)
+
+// toolColumn is a column of kafka-consumer-groups. A longer text widens it.
+type toolColumn struct {
+	heading  string
+	minWidth int
+}
+
+// Source: ConsumerGroupCommand.printOffsets and printStates, 4.1.0.
+var (
+	offsetColumns = []toolColumn{
+		{"GROUP", 15}, {"TOPIC", 15}, {"PARTITION", 10}, {"CURRENT-OFFSET", 15},
+		{"LOG-END-OFFSET", 15}, {"LAG", 15}, {"CONSUMER-ID", 15}, {"HOST", 15}, {"CLIENT-ID", 0},
+	}
+	stateColumns = []toolColumn{
+		{"GROUP", 15}, {"COORDINATOR (ID)", 25}, {"ASSIGNMENT-STRATEGY", 20}, {"STATE", 20},
+		{"#MEMBERS", 0},
+	}
+)
+
+// DescribeGroups prints what kafka-consumer-groups --describe would, without and with --state.
+func (w *Writer) DescribeGroups() {
+	if w == nil {
+		return
+	}
+	groups := evidence.DescribeGroups(w.model, w.words)
+	if groups == nil {
+		w.print("note", nothingToDescribe)
+	}
+	var states, offsets jsonenc.List
+	for _, g := range groups {
+		w.printToolGroup(g)
+		states = append(states, g.Fields())
+		for _, offset := range g.Offsets {
+			offsets = append(offsets, offset.Fields(g.Name))
+		}
+	}
+	w.Field("groupStates", states)
+	w.Field("groupOffsets", offsets)
+}
+
+func (w *Writer) printToolGroup(g evidence.Group) {
+	if g.Notice != "" {
+		w.beginToolBlock()
+		w.write("  ", g.Notice, "\n")
+	}
+	var rows [][]string
+	for _, o := range g.Offsets {
+		var current, lag string
+		if o.HasCommit() {
+			current = itoa(o.Current)
+			lag = itoa(o.Lag())
+		}
+		rows = append(rows, []string{g.Name, o.Partition.Topic.Name, itoa(int64(o.Partition.Index)),
+			current, itoa(o.LogEnd), lag, o.ConsumerID, o.Host, o.ClientID})
+	}
+	if rows != nil {
+		w.printToolTable(offsetColumns, rows)
+	}
+	if g.State != "" {
+		state := []string{g.Name, g.Coordinator, g.Strategy, g.State, itoa(int64(g.Members))}
+		w.printToolTable(stateColumns, [][]string{state})
+	}
+}
+
+// beginToolBlock separates a table or a notice from the one before it. The line is indented,
+// because an empty line ends a step.
+func (w *Writer) beginToolBlock() {
+	if len(w.step.text) > w.step.printed {
+		w.write("  \n")
+	}
+}
+
+// printToolTable prints "-" for an empty cell.
+func (w *Writer) printToolTable(columns []toolColumn, rows [][]string) {
+	var headings []string
+	var widths []int
+	for i, column := range columns {
+		width := column.minWidth
+		for _, row := range rows {
+			width = max(width, textfmt.Width(row[i]))
+		}
+		headings = append(headings, column.heading)
+		widths = append(widths, width)
+	}
+	w.beginToolBlock()
+	w.printToolRow(headings, widths)
+	for _, row := range rows {
+		w.printToolRow(row, widths)
+	}
+}
+
+func (w *Writer) printToolRow(cells []string, widths []int) {
+	line := "  "
+	for i, cell := range cells {
+		line += padRight(cmp.Or(cell, "-"), widths[i]) + " "
+	}
+	w.write(strings.TrimRight(line, " "), "\n")
+}
+
+func padRight(text string, width int) string {
+	return text + strings.Repeat(" ", max(width-textfmt.Width(text), 0))
+}
+
+// DescribeTopics prints what kafka-topics --describe would.
+func (w *Writer) DescribeTopics() {
+	if w == nil {
+		return
+	}
+	if !evidence.HasRunningBroker(w.model) {
+		w.print("note", noBrokerToAsk)
+	}
+	var topics, partitions jsonenc.List
+	for _, t := range evidence.DescribeTopics(w.model) {
+		topics = append(topics, t.Fields())
+		w.write("  Topic: ", t.Name,
+			"\tTopicId: ", t.ID,
+			"\tPartitionCount: ", itoa(int64(len(t.Partitions))),
+			"\tReplicationFactor: ", itoa(int64(t.ReplicationFactor)),
+			"\tConfigs: ", t.Configs, "\n")
+		for index, p := range t.Partitions {
+			partitions = append(partitions, t.PartitionFields(index))
+			w.write("  \tTopic: ", t.Name,
+				"\tPartition: ", itoa(int64(index)),
+				"\tLeader: ", p.Leader,
+				"\tReplicas: ", p.Replicas,
+				"\tIsr: ", p.ISR,
+				"\tElr: ", p.ELR,
+				"\tLastKnownElr: ", p.LastKnownELR, "\n")
+		}
+	}
+	w.Field("topicConfigs", topics)
+	w.Field("topicPartitions", partitions)
+}
+
+// keepLogLine stores a line for Logs. A producer and a consumer with the same name share a log.
+func (w *Writer) keepLogLine(line evidence.Line) {
+	name := line.Client.Name
+	if w.logTails[name] == nil {
+		w.logTails[name] = &evidence.Tail{}
+	}
+	w.logTails[name].Add(line)
+}
+
+// Logs prints the log of a client that has started in Kafka mode.
+func (w *Writer) Logs(name string) {
+	if w == nil {
+		return
+	}
+	tail := w.logTails[name]
+	if tail.Dropped > 0 {
+		w.print("note", olderLinesDropped, tail.Dropped)
+	}
+	var lines jsonenc.List
+	for _, line := range tail.Lines {
+		text := line.Text
+		if line.Error != "" {
+			text = line.Error + ": " + text
+		}
+		level := padRight(string(line.Level), len(evidence.Error))
+		w.print(w.reporter.Clock(line.TimeMs), verbatim, level+" "+text)
+		lines = append(lines, line.Fields())
+	}
+	w.Field("logLines", lines)
+}
