@@ -51,10 +51,10 @@ var (
 		"GroupIdNotFoundException: group {0} does not exist at the coordinator.",
 		"GroupIdNotFoundException: coordinator ไม่รู้จัก group {0}"}
 	emptyGroup = message{
-		"There are no active members in group {0}.",
+		"Nobody is a member of group {0} at the moment.",
 		"ตอนนี้ group {0} ไม่มี member"}
 	rebalancingGroup = message{
-		"Group {0} is rebalancing, so its partitions may change owners.",
+		"Group {0} is in a rebalance, so its partitions may change owners.",
 		"group {0} กำลัง rebalance เจ้าของ partition จึงอาจเปลี่ยน"}
 )
 

@@ -35,7 +35,7 @@ func DescribeTopics(m *model.Model) (all []Topic) {
 	for _, t := range m.Topics {
 		topic := newTopic(t.TopicCreated, len(m.Brokers))
 		for _, p := range t.Partitions {
-			row := newPartition(p.LeaderName(), p.Assignment, p.ISR, p.ELR, p.LastKnown)
+			row := newPartition(p.LeaderName(), p.Assignment, p.ISROrder, p.ELR, p.LastKnown)
 			topic.Partitions = append(topic.Partitions, row)
 		}
 		all = append(all, topic)
@@ -43,7 +43,7 @@ func DescribeTopics(m *model.Model) (all []Topic) {
 	log := &m.OffsetsLog
 	if log.Assignment != nil {
 		topic := newTopic(log.Topic, len(log.Assignment))
-		row := newPartition(m.CoordinatorName(), log.Assignment, log.ISR, log.ELR, log.LastKnown)
+		row := newPartition(m.CoordinatorName(), log.Assignment, log.ISROrder, log.ELR, log.LastKnown)
 		topic.Partitions = []Partition{row}
 		all = append(all, topic)
 	}
@@ -73,19 +73,20 @@ func newTopic(t event.TopicCreated, replicationFactor int) Topic {
 	}
 }
 
-func newPartition(leader string, assigned []replica.ID, isr, elr, lastKnown replica.Set) Partition {
-	var replicas, inSync []string
-	for _, id := range assigned {
-		replicas = append(replicas, id.String())
-		if isr.Has(id) {
-			inSync = append(inSync, id.String())
-		}
-	}
+func newPartition(leader string, replicas, isr []replica.ID, elr, lastKnown replica.Set) Partition {
 	return Partition{
 		Leader:       leader,
-		Replicas:     strings.Join(replicas, ","),
-		ISR:          strings.Join(inSync, ","),
+		Replicas:     brokerList(replicas),
+		ISR:          brokerList(isr),
 		ELR:          elr.String(),
 		LastKnownELR: lastKnown.String(),
 	}
+}
+
+func brokerList(ids []replica.ID) string {
+	var names []string
+	for _, id := range ids {
+		names = append(names, id.String())
+	}
+	return strings.Join(names, ",")
 }

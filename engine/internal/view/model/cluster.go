@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"strconv"
 
 	"kaenlog/engine/internal/event"
@@ -126,6 +127,7 @@ type Partition struct {
 	ISR      replica.Set
 
 	Assignment []replica.ID // the preferred leader is first
+	ISROrder   []replica.ID // see orderISR
 
 	// In Kafka mode.
 	Leaderless bool
@@ -190,6 +192,7 @@ func (m *Model) applyMetadata(e event.Event) {
 		t := m.Topic(what.Topic)
 		p = &Partition{Name: e.Partition, Topic: t, Index: int32(len(t.Partitions)), ISR: what.ISR}
 		p.Assignment = what.Replicas
+		p.ISROrder = orderISR(what.Replicas, p.ISR)
 		for _, b := range m.Brokers {
 			l := &Log{Broker: b, Partition: p, model: m, Windows: map[int64]event.Window{},
 				Knows: meta.UnknownLeadership}
@@ -200,11 +203,14 @@ func (m *Model) applyMetadata(e event.Event) {
 		m.Partitions = PartitionsOf(m.Topics)
 	case event.Elected:
 		p.Leader, p.Epoch, p.ISR = p.Replicas[what.Leader], what.Epoch, what.ISR
+		p.ISROrder = orderISR(p.ISROrder, p.ISR)
 	case event.ISRChanged:
 		p.ISR = what.To
+		p.ISROrder = orderISR(p.ISROrder, p.ISR)
 	case event.PartitionChanged:
 		p.Epoch, p.ISR, p.ELR = what.To.Epoch, what.To.ISR, what.To.ELR
 		p.LastKnown = what.To.LastKnown
+		p.ISROrder = orderISR(p.ISROrder, p.ISR)
 		if p.Leaderless = what.To.Leader == meta.NoLeader; !p.Leaderless {
 			p.Leader = p.Replicas[what.To.Leader]
 		}
@@ -213,6 +219,22 @@ func (m *Model) applyMetadata(e event.Event) {
 	case event.ControllerPower:
 		m.ControllerDown = !what.Up
 	}
+}
+
+// orderISR lists a new ISR as Kafka does: the brokers that stay keep their order, and one that
+// joins goes last.
+func orderISR(before []replica.ID, isr replica.Set) (order []replica.ID) {
+	for _, id := range before {
+		if isr.Has(id) {
+			order = append(order, id)
+		}
+	}
+	for id := range replica.ID(meta.MaxScenarioBrokers) {
+		if isr.Has(id) && !slices.Contains(order, id) {
+			order = append(order, id)
+		}
+	}
+	return order
 }
 
 func (m *Model) alterTopic(e event.TopicAltered) {

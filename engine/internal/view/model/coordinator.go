@@ -19,6 +19,7 @@ type OffsetsLog struct {
 
 	Topic          event.TopicCreated // with its current settings
 	Assignment     []replica.ID
+	ISROrder       []replica.ID // see orderISR
 	ELR, LastKnown replica.Set
 }
 
@@ -42,11 +43,13 @@ func (m *Model) applyCoordinator(what any) {
 		}
 		log.Topic = what.Topic
 		log.Assignment = what.Replicas
+		log.ISROrder = what.Replicas
 		log.ISR = log.Replicas
 		log.MinISR = min(int(m.Settings.MinISR), len(what.Replicas))
 		log.Leader = m.Brokers[what.Replicas[0]]
 	case event.OffsetsLogChanged:
 		log.ISR = what.To.ISR
+		log.ISROrder = orderISR(log.ISROrder, log.ISR)
 		log.ELR = what.To.ELR
 		log.LastKnown = what.To.LastKnown
 		log.Leader = nil
