@@ -8,7 +8,7 @@ import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
-import { Poster, fallbackView } from "./fallback.js";
+import { Poster, alertFallbackView, fallbackView } from "./fallback.js";
 import { adoptStyles, availableHeight, onShown } from "./host-page.js";
 import { isolateKey, updateClicker } from "./keys.js";
 import { reclaimContent } from "./markdown-repair.js";
@@ -324,6 +324,7 @@ export class Component {
     const focused = this.root.activeElement;
     render(this.root, h("div", { role: "group", lang,
       class: host.present ? "frame presenting" : "frame", "aria-label": this.label },
+    !content && alertFallbackView(host),
     hasControls && this.controls(),
     poster ? h("div", { class: "ui opening" }, poster) : !content && !setup.course
       && h("p", { class: "ui paper" }, translator(lang)("run.unprinted")),

@@ -32,6 +32,10 @@ export interface KlogLessonResult {
   /** Like `solutionShown`, it lasts through Reset and a reload. */
   hintsOpened: number;
   solutionShown: boolean;
+  /** Only in an incident: the reader's finished replays. It lasts through Reset and a reload. */
+  replays?: number;
+  /** Only in an incident: what was changed in the replay whose result is shown. */
+  changes?: { label: string; from: string; to: string }[];
 }
 
 /** A script run and its verdict. */

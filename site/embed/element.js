@@ -3,6 +3,7 @@
 
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { refetch, reloading } from "../ui/reload.js";
+import { isIncident } from "../ui/slots.js";
 import { headingBefore } from "./accessible-name.js";
 import { Component } from "./component.js";
 import { restoreScenario } from "./host-page.js";
@@ -48,6 +49,8 @@ const FLAGS = {
 const FLAG_ATTRIBUTES = Object.keys(FLAGS).map(attributeOf);
 const SOURCE = ["script", "src", "preset", "controls", "views", "goal", "expected", "icons",
   "setup", "solution", "commands"];
+/** A playground starts again when one of these changes on a child. */
+const PART_ATTRIBUTES = ["data-run", "data-set", "data-at", "data-clock", "data-charts"];
 
 /** @type {WeakMap<object, Component>} */
 const components = new WeakMap();
@@ -73,7 +76,7 @@ function elementClass(kind, own) {
         changes.forEach(restoreScenario);
         if (this.isConnected) component.connect();
       }).observe(this,
-        { childList: true, characterData: true, subtree: true, attributeFilter: ["data-run"] });
+        { childList: true, characterData: true, subtree: true, attributeFilter: PART_ATTRIBUTES });
       for (const [name, value] of Object.entries(this)) { // set before the class was defined
         Reflect.deleteProperty(this, name);
         // A router's `node.src = node.src` assigns undefined, and must not remove the attribute.
@@ -179,15 +182,19 @@ export const KlogDemoElement = elementClass({
 });
 
 export const KlogPlaygroundElement = elementClass({
-  createView: (views, context) => views.playground(context),
+  createView: (views, context) =>
+    isIncident(context.host) ? views.incident(context) : views.playground(context),
   label: (host) => headingBefore(host) || "Playground",
   identity: (host) => [host.textContent, SOURCE.map((name) => host[name]),
-    [...host.querySelectorAll("[data-run]")].map((step) => step.dataset.run)],
+    PART_ATTRIBUTES.map((name) =>
+      [...host.querySelectorAll(`[${name}]`)].map((part) => part.getAttribute(name)))],
   input: (host) => ({ script: host.script ?? "" }),
   showsView: () => true,
-  needsCluster: ({ views, preset }) => views === null
-    ? setup.files.clusterPresets?.includes(preset) ?? false
-    : /\b(cluster|evidence)\b/i.test(views),
+  needsCluster(host) {
+    if (isIncident(host)) return true;
+    if (host.views !== null) return /\b(cluster|evidence)\b/i.test(host.views);
+    return setup.files.clusterPresets?.includes(host.preset) ?? false;
+  },
 }, {
   ...Object.fromEntries(SOURCE.map((name) => [name, text])),
   layout: oneOf("default", "lesson"),

@@ -6,6 +6,7 @@ import "./demo-classic.js";
 
 import { render } from "../ui/dom.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
+import { incidentChildrenOf } from "./frame-incident.js";
 import { childrenOf } from "./frame-lesson.js";
 import styles from "./frame-page.css";
 import { boxSteps } from "./frame-steps.js";
@@ -16,7 +17,7 @@ import { moveOf } from "./keys.js";
 
 /** A link must not make the page load other files. */
 const FORBIDDEN = ["base", "worker-url", "src", "expected", "poster"];
-const OF_PLAYGROUND = ["preset", "script", "goal", "controls", "views", "setup", "step"];
+const OF_PLAYGROUND = ["preset", "script", "goal", "controls", "views", "setup", "step", "alert"];
 
 function update() {
   const given = new URLSearchParams(location.hash.slice(1));
@@ -30,7 +31,7 @@ function update() {
     if (value === null) element.removeAttribute(name);
     else element.setAttribute(name, value);
   }
-  if (isPlayground) render(element, childrenOf(given));
+  if (isPlayground) render(element, [childrenOf(given), incidentChildrenOf(given)]);
   if (!element.isConnected) {
     document.getElementById("frame")?.replaceChildren(element);
     if (isPlayground && window.parent !== window) boxSteps(element);

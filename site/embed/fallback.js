@@ -2,7 +2,7 @@
 
 import { absolute } from "../ui/attributes.js";
 import { h } from "../ui/dom.js";
-import { labelOf, slotted } from "../ui/slots.js";
+import { isIncident, labelOf, slotted } from "../ui/slots.js";
 
 export class Poster {
   /** @param {() => void} update */
@@ -36,12 +36,20 @@ export class Poster {
 }
 
 /**
+ * An incident shows only its heading and its alert, because the rest would give its cause away.
+ * @param {HTMLElement} host
+ */
+export const alertFallbackView = (host) => isIncident(host)
+  && h("div", { part: "fallback" }, h("slot", { name: "heading" }), h("slot", { name: "alert" }));
+
+/**
  * A guess's answer is bare text in its step, which no style of ours can reach. So steps with a
  * guess among them are listed by their labels, questions and choices.
  * @param {HTMLElement} host
  * @param {boolean} isShown
  */
 export function fallbackView(host, isShown) {
+  if (isIncident(host)) return null;
   const guess = isShown && host.querySelector("[slot=step] [slot=choice]")?.closest("[slot=step]");
   const item = (/** @type {Element} */ step) => h("li", null,
     h("b", null, labelOf(step)?.textContent ?? [...step.childNodes].map((node) => node.nodeValue)),

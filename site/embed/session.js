@@ -9,8 +9,8 @@ import { loadScript } from "./script-loader.js";
 /** @import { Context, Course, View } from "../ui/types.js" */
 /** @typedef {typeof import("./client.js").client} Client */
 /** @typedef {typeof import("../ui/views.js").views} CommonViews */
-/** @typedef {{ demo: (context: Context) => View }} DemoView */
-/** @typedef {CommonViews & Partial<DemoView & Client & Pick<Context, "cluster">>} Views */
+/** @typedef {Record<"demo" | "incident", (context: Context) => View>} OtherViews */
+/** @typedef {CommonViews & Partial<OtherViews & Client & Pick<Context, "cluster">>} Views */
 
 /** Where an entry point finds things. It fills this in before it defines the elements. */
 export const setup = {

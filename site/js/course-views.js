@@ -2,6 +2,7 @@
 
 import { layoutOf } from "../ui/frame.js";
 import { Lazy } from "../ui/lazy.js";
+import { isIncident } from "../ui/slots.js";
 import { views } from "../ui/views.js";
 
 const lazyCluster = new Lazy(() => import("../ui/cluster/index.js"));
@@ -17,6 +18,13 @@ export async function loadViewsOf(host) {
   if (host.localName === "klog-demo") {
     const { Demo } = await import("../ui/demo/demo.js");
     return { ...views, demo: (context) => new Demo(context) };
+  }
+  if (isIncident(host)) {
+    const [{ withCluster }, { withIncident }] = await Promise.all([
+      import("../ui/cluster/views.js"),
+      import("../ui/incident/views.js"),
+    ]);
+    return withIncident(withCluster(views));
   }
   if (layoutOf(host) === "showcase") {
     const { withShowcase } = await import("../ui/cluster/showcase-views.js");

@@ -99,7 +99,7 @@ export async function callPlay(engine, script, options = {}, call = {}) {
  * Errors: as callPlay.
  * @param {Caller} engine
  * @param {string} script
- * @param {PlaygroundRequest} request
+ * @param {PlaygroundRequest | import("./internal.js").IncidentRequest} request
  * @param {CallOptions} call
  * @returns {Promise<PlaygroundAnswer | Refusal>}
  */

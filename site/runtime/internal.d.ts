@@ -276,7 +276,18 @@ export interface GoalCheck extends Pick<PlayResult, "story" | "steps"> {
   lines: string;
 }
 
+/** Asks for an incident's replay or check. See ui/incident/markup.js. */
+export type IncidentRequest = Record<string, string>;
+
+/** A goal of an incident, with a point for each time at which its standing changes. */
+export interface IncidentGoal {
+  label: string;
+  points: { timeMs: number; state: "met" | "missed" | "open"; text: string }[];
+}
+
 export interface PlaygroundAnswer extends PlayResult {
+  /** only in the answer to an incident's replay */
+  incident?: { alertMs: number; goals: IncidentGoal[] };
   goal?: {
     holds: boolean;
     /** feedback is the comment on the goal's line, or else a sentence in the run's language */

@@ -8,3 +8,10 @@ export const slotted = (parent, slot) => [...parent.querySelectorAll(`[slot=${sl
  * @param {Element} step
  */
 export const labelOf = (step) => step.querySelector(":is(b, strong):not([slot=step] [slot] *)");
+
+/**
+ * Reports whether a playground is meant to be an incident, even one that lacks its alert.
+ * @param {Element} host
+ */
+export const isIncident = (host) => slotted(host, "alert").length > 0
+  || slotted(host, "change").length > 0;

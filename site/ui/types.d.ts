@@ -44,7 +44,7 @@ export interface Course {
 
 /** What a playground draws of a run. */
 export type RecordedRun = Pick<PlaygroundAnswer,
-  "script" | "exit" | "errors" | "steps" | "story" | "newest" | "controls">;
+  "script" | "exit" | "errors" | "steps" | "story" | "newest" | "controls" | "incident">;
 
 export interface Context {
   host: KlogElement;

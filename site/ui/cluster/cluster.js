@@ -10,13 +10,16 @@ import { Settings } from "./settings.js";
 /** @import { Playground } from "../playground/playground.js" */
 
 export class Cluster {
-  /** @param {Playground} playground whose player it replaces */
-  constructor(playground) {
+  /**
+   * @param {Playground} playground whose player it replaces
+   * @param {typeof ClusterPlayer} PlayerClass
+   */
+  constructor(playground, PlayerClass = ClusterPlayer) {
     this.playground = playground;
     this.runner = new Runner(this);
     this.controls = new Controls(this);
     this.settings = new Settings(playground);
-    this.player = new ClusterPlayer(this);
+    this.player = new PlayerClass(this);
     playground.player = this.player;
   }
 

@@ -14,8 +14,8 @@ import { ClockTransport } from "./transport.js";
 /** @import { Cluster } from "./cluster.js" */
 
 /** The least time between two drawings while it follows the clock. */
-const PICTURE_MS = 200;
-const AXIS_MS = 45;
+export const PICTURE_MS = 200;
+export const AXIS_MS = 45;
 
 export class ClusterPlayer extends Player {
   /** @param {Cluster} cluster */
@@ -222,19 +222,16 @@ export class ClusterPlayer extends Player {
   }
 
   /**
-   * Of the parts that are out of date, draws the one that has waited longest. All at once would
-   * take longer than a frame on a slow phone.
-   * @private
+   * Returns the parts that follow the clock. Each is drawn again when its input has changed.
    * @param {ClockPlayhead} clock
-   * @param {number} now
+   * @returns {[input: string, intervalMs: number, draw: () => void][]}
    */
-  drawOnePart({ recording, count, nowMs, headline, keyEvent, isRunning }, now) {
-    const { surfaces, drawn, hasLessonRow } = this;
+  clockParts({ recording, count, nowMs, headline, keyEvent, isRunning }) {
+    const { surfaces, hasLessonRow } = this;
     const transport = hasLessonRow ? this.lessonRow : this.transport;
     const axis = hasLessonRow ? this.lessonRow.axis : this.transport.surface;
     const pixelMs = (recording.endMs - recording.startMs) / axis.width;
-    /** @type {[input: string, intervalMs: number, draw: () => void][]} */
-    const parts = [
+    return [
       [`${count}`, PICTURE_MS, () => surfaces.stage.draw()],
       [`${count} ${Math.floor(nowMs / pixelMs)}`, AXIS_MS, () => transport.drawClock()],
       [`${Math.floor(nowMs / 1000)} ${keyEvent} ${textOf(headline)}`, AXIS_MS,
@@ -242,7 +239,18 @@ export class ClusterPlayer extends Player {
       [`${this.step} ${isRunning || this.stepsDone}`, PICTURE_MS, this.onMove],
       [`${count}`, PICTURE_MS, () => surfaces.tools.draw()],
       [`${count} ${Math.floor(nowMs / 1000)}`, PICTURE_MS, () => this.evidence?.surface.draw()]];
-    const [due] = parts.map(([input, intervalMs, draw], i) =>
+  }
+
+  /**
+   * Of the parts that are out of date, draws the one that has waited longest. All at once would
+   * take longer than a frame on a slow phone.
+   * @private
+   * @param {ClockPlayhead} clock
+   * @param {number} now
+   */
+  drawOnePart(clock, now) {
+    const { drawn } = this;
+    const [due] = this.clockParts(clock).map(([input, intervalMs, draw], i) =>
       ({ input, intervalMs, draw, last: drawn[i] ??= { input: "", at: 0 } }))
       .filter(({ input, intervalMs, last }) => input !== last.input && now - last.at >= intervalMs)
       .sort((a, b) => a.last.at - b.last.at);

@@ -1,6 +1,7 @@
 // Reads the slots that make a <klog-playground> an incident, and builds the engine's requests from
 // them. It needs no DOM, so that `kaen-log check` reads a file exactly as a browser reads the page.
 
+import { CHARTS } from "../evidence/catalogue.js";
 import { shorten } from "../i18n.js";
 import { dedent, descendants, namesIn, partsOf, textOf } from "../playground/lesson.js";
 
@@ -144,7 +145,7 @@ export function incidentMistake(t, element, { script, goal }) {
       .find(({ props }) => props.slot === "change" || props.slot === "alert");
     return orphan ? mistake(orphan, "slot", "incident.bad.no-alert") : null;
   }
-  const { alert, at, clockMs, changes } = incident;
+  const { alert, at, clockMs, charts, changes } = incident;
   const [, secondAlert] = slotted(element, "alert");
   const [foreignSlot] = FOREIGN_SLOTS.flatMap((slot) => slotted(element, slot));
   const foreignAttribute = FOREIGN_ATTRIBUTES.find((name) => element.props[name]);
@@ -159,6 +160,12 @@ export function incidentMistake(t, element, { script, goal }) {
   if (!at) return mistake(alert, "data-at", "incident.bad.no-time");
   if (alert.props["data-clock"] && clockMs === null) {
     return mistake(alert, "data-clock", "incident.bad.clock");
+  }
+  const unknownChart = charts.find((name) => !Object.keys(CHARTS).includes(name));
+  if (unknownChart) {
+    const allowed = Object.keys(CHARTS).join(", ");
+    const values = { name: "data-charts", value: shorten(unknownChart), allowed };
+    return { node: alert, attribute: "data-charts", message: t("run.unknown", values) };
   }
   if (!script) return mistake(element, "script", "incident.bad.no-script");
   if (!goal) return mistake(element, "goal", "incident.bad.no-goal");

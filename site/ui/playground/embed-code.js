@@ -1,10 +1,11 @@
 // Writes an element as code for another page: as HTML, and as an iframe. It needs no DOM.
 
+/** @import { Change, IncidentSource, Label } from "../incident/markup.js" */
 /** @import { Content, Lesson, Step } from "./lesson.js" */
 
 /**
  * An excerpt has the numbers of its steps, in a guide that has others too.
- * @typedef {Partial<Omit<Lesson, "expected">>
+ * @typedef {Partial<Omit<Lesson, "expected">> & { incident?: IncidentSource }
  *   & { attributes: Record<string, string>, excerpt?: { steps: string } }} Embed
  */
 
@@ -115,6 +116,58 @@ const stepHTML = ({ label, note, run, expect, keyEvent, open, question, choices 
   { "data-key-event": keyEvent, "data-open": open, "data-expect": compact(expect),
     "data-run": compact(run) });
 
+/** @param {Label} label */
+const labelHTML = ({ text, aside }) =>
+  escapeText(text) + (aside && ` <small>${escapeText(aside)}</small>`);
+
+/** @param {Change} change */
+function changeHTML({ label, choices }) {
+  const lines = choices.map((choice) => {
+    const { set, run } = choice;
+    const cost = set || run ? part("cost", htmlOf(choice.cost), {}, "span") : "";
+    const data = { "data-set": set, "data-run": run };
+    return part("choice", labelHTML(choice.label) + cost, data, "span");
+  });
+  return part("change", paragraph([`<b>${labelHTML(label)}</b>`, ...lines]));
+}
+
+/**
+ * Returns an incident's children. Only the alert may show before the element is defined.
+ * @param {IncidentSource} incident
+ * @param {string[]} others its script, goal, hints and explanation
+ */
+function incidentHTML({ alert, at, charts, changes }, others) {
+  const clock = alert.props["data-clock"];
+  const data = { "data-at": at, "data-clock": clock, "data-charts": charts.join(" ") };
+  return [part("alert", htmlOf(alert.children), data),
+    "<div hidden>", ...others, ...changes.map(changeHTML), "</div>"];
+}
+
+/**
+ * Returns the parameters that embed/frame-incident.js reads, in their order.
+ * @param {IncidentSource} incident
+ * @returns {Record<string, string | Content | undefined>[]}
+ */
+function incidentParameters({ alert, at, charts, changes }) {
+  const ofChoice = (/** @type {Change["choices"][0]} */ { label, set, run, cost }) =>
+    ({ choice: label.text, aside: label.aside, set, run, cost: set || run ? cost : "" });
+  return [
+    { alert: alert.children, at, clock: alert.props["data-clock"], charts: charts.join(" ") },
+    ...changes.flatMap(({ label, choices }) =>
+      [{ change: label.text, aside: label.aside }, ...choices.map(ofChoice)]),
+  ];
+}
+
+/**
+ * Adds a colon to the bold heading of an incident's explanation, since an iframe gets plain text.
+ * @param {Lesson["explanation"][0]} explanation
+ */
+function withColon(explanation) {
+  const [first, ...rest] = explanation.children;
+  const hasHeading = typeof first === "object" && first.tag === "b";
+  return hasHeading ? { ...explanation, children: [first, ": ", ...rest] } : explanation;
+}
+
 /**
  * Returns the HTML. Markdown leaves the inside of a <div> alone, and v-pre tells Vue to. The
  * empty value and the capital in crossOrigin are for React, which renders MDX.
@@ -128,8 +181,10 @@ export function elementCode(tag, embed, { script: src, integrity }) {
   // Without scripts, these would give the answer away.
   const folded = [pre("goal", embed.goal), ...words("hint", embed.hints),
     pre("solution", embed.solution), ...words("explanation", embed.explanation)];
-  const children = [words("task", embed.task), pre("setup", embed.setup), pre("", embed.script),
+  const lesson = [words("task", embed.task), pre("setup", embed.setup), pre("", embed.script),
     embed.steps?.map(stepHTML), folded.some(Boolean) && ["<details>", ...folded, "</details>"]];
+  const children = embed.incident
+    ? incidentHTML(embed.incident, [pre("", embed.script), ...folded]) : lesson;
   return ['<div v-pre="">',
     `${startTag(`${SCRIPT} defer`, { src, integrity, crossOrigin: integrity && "anonymous" })
     }</${SCRIPT}>`,
@@ -143,7 +198,8 @@ export function elementCode(tag, embed, { script: src, integrity }) {
  * @param {string} page the URL of embed.html
  */
 export function frameCode(embed, page) {
-  const { attributes, setup, script, goal, solution, task, hints: hint, explanation } = embed;
+  const { attributes, setup, script, goal, solution, task, hints: hint, incident } = embed;
+  const explanation = incident ? embed.explanation?.map(withColon) : embed.explanation;
   const fragment = new URLSearchParams();
   /** @param {Record<string, string | Content | undefined>} values */
   const add = (values) => Object.entries(values).forEach(([name, value]) => {
@@ -158,6 +214,7 @@ export function frameCode(embed, page) {
     add({ step: label, run, watch: note, "key-event": keyEvent, open, question });
     for (const { label: choice, expect, on } of choices) add({ choice, expect, on });
   }
+  if (incident) incidentParameters(incident).forEach(add);
   // Without allow-same-origin, WebKit blocks the frame's scripts under a policy of 'self'.
   return `${startTag("iframe", { src: `${page}#${fragment}`, title: "kaen-log", width: "100%",
     height: "720", loading: "lazy", sandbox: "allow-scripts allow-same-origin allow-downloads",

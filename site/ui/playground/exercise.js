@@ -12,6 +12,10 @@ import { asWritten } from "./writing.js";
 /** @import { Playground } from "./playground.js" */
 /** @import { Source } from "./source.js" */
 
+/** @type {(title: string, words: Markup[], ...more: Child[]) => Child} */
+const note = (title, words, ...more) =>
+  h("div", { class: "words" }, h("b", null, title), more, words);
+
 export class Exercise {
   /** @param {Playground} playground */
   constructor(playground) {
@@ -88,7 +92,7 @@ export class Exercise {
     const { results, context } = this.playground;
     results?.recordHelp();
     context.update();
-    const selector = `:is(.slide, .lesson) .help > ${opened}`;
+    const selector = `:is(.slide, .lesson, .incident) .help > ${opened}`;
     queueMicrotask(() => context.host.shadowRoot?.querySelector(selector)
       ?.scrollIntoView({ block: "nearest" }));
   }
@@ -147,34 +151,49 @@ export class Exercise {
   }
 
   /**
-   * The buttons come first, so that what they reveal does not move them.
-   * @param {Source} source
+   * @param {Markup[]} hints
+   * @param {Child} [icon]
    */
-  helpView({ hints, solution, explanation }) {
-    const { playground, hintsShown, isSolutionShown } = this;
-    const { t, context, outcome } = playground;
-    if (hints.length + explanation.length === 0 && !solution) return null;
+  hintButton({ length: count }, icon = []) {
+    const { playground: { t }, hintsShown } = this;
     const showHint = () => {
       this.hintsShown++;
       this.helpChanged("[aria-live] > :last-child");
     };
+    const label = t("play.hint", { number: Math.min(hintsShown + 1, count), count });
+    return count > 0 && button([icon, label], showHint, { disabled: hintsShown === count });
+  }
+
+  /**
+   * Draws the hints that the reader has opened.
+   * @param {Markup[]} hints
+   */
+  hintsView(hints) {
+    const { t, context } = this.playground;
+    const opened = asWritten(context, "hint", hints.slice(0, this.hintsShown));
+    return h("div", { "aria-live": "polite" },
+      opened.map((hint, i) => note(t("play.hint-number", { number: i + 1 }), [hint])));
+  }
+
+  /**
+   * The buttons come first, so that what they reveal does not move them.
+   * @param {Source} source
+   */
+  helpView({ hints, solution, explanation }) {
+    const { playground, isSolutionShown } = this;
+    const { t, context, outcome } = playground;
+    if (hints.length + explanation.length === 0 && !solution) return null;
     const toggleSolution = () => {
       if (this.isPlayingSolution) playground.history.undo();
       this.isSolutionShown = !isSolutionShown;
       this.helpChanged(".words");
     };
-    /** @type {(title: string, words: Markup[], ...more: Child[]) => Child} */
-    const note = (title, words, ...more) =>
-      h("div", { class: "words" }, h("b", null, title), more, words);
     return h("div", { part: "help", class: "help" },
       h("div", { class: "row" },
-        hints.length > 0 && button(
-          t("play.hint", { number: Math.min(hintsShown + 1, hints.length), count: hints.length }),
-          showHint, { disabled: hintsShown === hints.length }),
+        this.hintButton(hints),
         solution && button(t("play.show-solution"), toggleSolution,
           { "aria-expanded": isSolutionShown })),
-      h("div", { "aria-live": "polite" }, asWritten(context, "hint", hints.slice(0, hintsShown))
-        .map((hint, i) => note(t("play.hint-number", { number: i + 1 }), [hint]))),
+      this.hintsView(hints),
       isSolutionShown && note(t("play.solution"), [], h("pre", { translate: "no" }, solution),
         button(t(this.isPlayingSolution ? "play.leave-solution" : "play.play-solution"),
           () => this.togglePlaying(solution))),

@@ -45,7 +45,8 @@ export class LessonLayout {
         !hidesControls && layout.controls(), check.labelView(), scene, layout.standIn.view(source),
         isGolden ? layout.failure() : (hasGuide || isExercise) && verdict],
       // Flipping a byte may be an exercise's solution.
-      lanes: [transport, authorGuide?.view(t), isExercise && bytes, exercise.helpView(source)],
+      lanes: [transport, authorGuide?.view(t), layout.evidence(), isExercise && bytes,
+        exercise.helpView(source)],
       details: [alert, layout.has("examples") && confirmation(playground),
         !isGolden && [!hasGuide && !isExercise && verdict,
           difference && differenceView(t, difference)],

@@ -24,7 +24,7 @@ function writingOf(host, part = host) {
 /**
  * Gives the copies of a slot's elements what the originals inherit.
  * @param {Context} context
- * @param {"task" | "hint" | "explanation"} slot
+ * @param {"task" | "alert" | "hint" | "explanation"} slot
  * @param {Markup[]} copies
  * @returns {Markup[]}
  */

@@ -38,7 +38,7 @@ import { describe, membersOf } from "./words.js";
 /** @typedef {{ cast: Cast, history: RunHistory }} Run */
 /**
  * @typedef {Run & { recording: Recording, icons: Record<string, string>, isKafka: boolean,
- *   runs: Run[] }} Story runs: this one, and those at the ends of its slider
+ *   runs: Run[], hidesCauses?: boolean }} Story runs: this one, and those at its slider's ends
  */
 /** @typedef {Story & { t: Translate, state: State, count: number }} Facts after count events */
 /**
@@ -93,6 +93,10 @@ function needsOf({ cast, isKafka, runs }, frame) {
 }
 
 export class Overview extends Canvas {
+  /** A process is only said to be down, and not killed, stopped or unplugged. */
+  hidesCauses = false;
+  arrange = layoutOf;
+
   /**
    * @param {Translate} t
    * @param {() => void} update schedules a redraw
@@ -125,7 +129,8 @@ export class Overview extends Canvas {
     const { cast } = run;
     if (`${cast.partitions}` !== `${this.story?.cast.partitions}`) this.enlarged = null;
     const isKafka = recording.story.setup.some(({ table }) => table === "controllers");
-    this.story = { ...run, recording, icons, isKafka, runs: [run, ...peers.map(runOf)] };
+    const runs = [run, ...peers.map(runOf)];
+    this.story = { ...run, recording, icons, isKafka, runs, hidesCauses: this.hidesCauses };
     this.kept.clear();
   }
 
@@ -153,7 +158,7 @@ export class Overview extends Canvas {
     if (!story) return STANDARD_HEIGHT;
     const needs = this.needs(story, frame);
     return this.keep("height", [needs, width], () =>
-      Math.max(...story.runs.map(({ cast }) => layoutOf(cast, needs, width, 0).height)));
+      Math.max(...story.runs.map(({ cast }) => this.arrange(cast, needs, width, 0).height)));
   }
 
   /**
@@ -175,7 +180,7 @@ export class Overview extends Canvas {
       () => {
         const full = needs.isLesson ? FULL_LESSON_SIZE : FULL_SIZE;
         const { zoom } = zoomFor(frame, (width) => this.height(width, frame), full);
-        return { zoom, layout: layoutOf(cast, needs, frame.width / zoom, frame.height / zoom) };
+        return { zoom, layout: this.arrange(cast, needs, frame.width / zoom, frame.height / zoom) };
       });
     const opens = Boolean(frame.onOpen) && !frame.isFile;
     const enlarged = opens ? this.enlarged : null;
@@ -201,7 +206,7 @@ export class Overview extends Canvas {
 
   /**
    * A row of the state never changes, so a part is kept as long as it has the same rows.
-   * @private
+   * @protected
    * @param {Scene} scene
    */
   picture(scene) {
@@ -237,7 +242,7 @@ export class Overview extends Canvas {
   }
 
   /**
-   * @private
+   * @protected
    * @param {Scene} scene
    * @param {Frame} frame
    */

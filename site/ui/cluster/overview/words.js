@@ -19,9 +19,10 @@ export const rateText = (t, rate) => typeof rate === "number"
  * @param {Facts} facts
  * @param {string} id
  */
-export function troubleOf({ state }, id) {
+export function troubleOf({ state, hidesCauses }, id) {
   const { up = true, killed, stopped, stopping, isolated, cutOff, slowMs } =
     state.actors.get(id) ?? {};
+  if (hidesCauses) return up ? "" : "down";
   if (!up) return killed ? "killed" : stopped ? "stopped" : "off";
   if (stopping) return "stopping";
   if (cutOff) return "cut-off";
@@ -36,6 +37,7 @@ export function troubleOf({ state }, id) {
 export function brokerWords(facts, id) {
   const { t, state } = facts;
   const trouble = troubleOf(facts, id) || "up";
+  if (trouble === "down") return [t("stage.status.down")];
   if (trouble === "slow") return hindranceOf(t, state, id);
   return [t(`cluster.overview.status.${trouble}`), t(`cluster.overview.status.${trouble}.short`)]
     .filter(Boolean);
@@ -72,8 +74,10 @@ export function membersOf(facts, group) {
   const { cast, state } = facts;
   return (cast.groups.get(group) ?? []).filter((id) => {
     const member = state.members.get(id);
-    return (member?.group ?? "") === group
-      && (state.actors.get(id)?.up || member && member.status !== "out" || isKilled(facts, id));
+    if ((member?.group ?? "") !== group) return false;
+    // Where causes are hidden, a stopped consumer must look the same as a killed one.
+    if (facts.hidesCauses) return state.actors.has(id);
+    return state.actors.get(id)?.up || member && member.status !== "out" || isKilled(facts, id);
   });
 }
 
@@ -88,6 +92,9 @@ export function memberWords(facts, id) {
   const partitions = cast.partitions.filter((each) => own.some((row) => row.partition === each))
     .map((each) => cast.labelOf(each));
   const member = state.members.get(id);
+  if (facts.hidesCauses && !state.actors.get(id)?.up) {
+    return { partitions, status: [t("stage.status.down")], colour: "cut" };
+  }
   if (isKilled(facts, id)) return { partitions, status: [t("stage.status.killed")], colour: "cut" };
   const hindrance = member?.frozen ? [] : hindranceOf(t, state, id);
   if (hindrance.length > 0) return { partitions, status: hindrance, colour: "differs" };
@@ -124,6 +131,15 @@ export function describe(facts) {
     const { amount, verb } = pileWords(facts, producer, pile);
     return pile.isPast && `${amount} ${verb}`;
   };
+  /** @type {(id: string, sender: StoryTables["senders"]) => unknown[]} */
+  const senderWords = (id, sender) => {
+    const isDown = state.actors.get(id)?.up === false;
+    if (facts.hidesCauses) return [t(isDown ? "stage.status.down" : "cluster.overview.status.up")];
+    return [isDown ? t("stage.status.killed") : rateText(t, sender.rate),
+      ...COUNTS.map((name) => `${t(`cluster.overview.count.${name}`)} ${sender[name]}`),
+      sender.blocked > 0 && t("cluster.overview.blocked", { n: sender.blocked }),
+      sender.lastError, pastWaitOf(id)];
+  };
   const harm = harmText(facts);
   return [
     ...[...state.controllers.values()].map(({ up }) => entry(t("cluster.overview.controller"),
@@ -136,11 +152,7 @@ export function describe(facts) {
       state.partitions.get(id)?.leaderless && t("stage.status.leaderless"),
       ...replicas.filter(({ partition }) => partition === id).map(copyOf))),
     ...[...state.senders].map(([id, sender]) => entry(
-      `${t("stage.role.producer")} ${cast.nameOf(id)}`,
-      state.actors.get(id)?.up === false ? t("stage.status.killed") : rateText(t, sender.rate),
-      ...COUNTS.map((name) => `${t(`cluster.overview.count.${name}`)} ${sender[name]}`),
-      sender.blocked > 0 && t("cluster.overview.blocked", { n: sender.blocked }),
-      sender.lastError, pastWaitOf(id))),
+      `${t("stage.role.producer")} ${cast.nameOf(id)}`, ...senderWords(id, sender))),
     ...[...cast.groups.keys()].flatMap((name) => membersOf(facts, name).map((id) => {
       const { partitions, status } = memberWords(facts, id);
       return entry(`${t("stage.role.consumer")} ${cast.nameOf(id)}`,

@@ -1,0 +1,66 @@
+// The list of what the reader can change.
+
+import { button } from "../controls.js";
+import { h } from "../dom.js";
+import { icon } from "../stage/shapes.js";
+import { hasEdit, labelText } from "./markup.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { Incident } from "./incident.js" */
+/** @import { Change, Choice } from "./markup.js" */
+
+/**
+ * Lets a setting's long name wrap after its dots.
+ * @param {string} text
+ */
+const breakable = (text) => text.match(/[^.]*\.|[^.]+/g)?.map((part) => [part, h("wbr")]);
+
+/**
+ * The select is transparent, and lies over a copy of its value that can wrap and have an aside.
+ * @type {(incident: Incident, change: Change) => Child}
+ */
+function changeView({ t, attempt, context }, change) {
+  const { label, choices } = change;
+  const original = /** @type {Choice} */ (choices.find((choice) => !hasEdit(choice)));
+  const selected = choices.find((choice) => attempt.chosen.includes(choice)) ?? original;
+  const isChanged = selected !== original;
+  const onchange = (/** @type {any} */ { target }) => {
+    attempt.choose(change, choices[Number(target.value)] ?? original);
+    context.update();
+  };
+  const options = choices.map((choice, i) => {
+    const text = labelText(choice.label);
+    return h("option", { value: `${i}` },
+      choice === original ? t("incident.as-it-was", { value: text }) : text);
+  });
+  const value = `${choices.indexOf(selected)}`;
+  return h("li", { class: isChanged && "is-changed" },
+    h("span", { "class": "change-name", "aria-hidden": true },
+      breakable(label.text), " ", h("small", null, label.aside)),
+    h("span", { "class": "change-value", "aria-hidden": true },
+      isChanged && h("s", null, original.label.text),
+      selected.label.aside && h("small", null, selected.label.aside),
+      h("b", null, selected.label.text)),
+    icon("down", 14),
+    h("select", { "aria-label": labelText(label), value, onchange }, options));
+}
+
+/** @type {(incident: Incident) => Child} */
+export function changesView(incident) {
+  const { t, attempt, context } = incident;
+  const putBack = () => {
+    attempt.putAllBack();
+    // The button is about to go, and must not take the focus with it.
+    /** @type {HTMLElement | null | undefined} */
+    const title = context.host.shadowRoot?.querySelector(".changes-head > b");
+    title?.focus();
+    context.update();
+  };
+  return h("div", { class: "card changes", part: "controls" },
+    h("div", { class: "changes-head" },
+      h("b", { tabindex: -1 }, t("incident.changes")),
+      attempt.chosen.length > 0
+        && button([icon("undo", 16), t("incident.put-back")], putBack, { class: "tool" })),
+    h("ul", { "aria-label": t("incident.changes") },
+      attempt.changes.map((change) => changeView(incident, change))));
+}

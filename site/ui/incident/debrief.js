@@ -1,0 +1,61 @@
+// The result of a replay, and what a solved incident reveals.
+
+import { CODE, scroller } from "../controls.js";
+import { h } from "../dom.js";
+import { playgroundPage } from "../player/kafka-notes.js";
+import { shareLink } from "../playground/persistence.js";
+import { asWritten } from "../playground/writing.js";
+import { icon } from "../stage/shapes.js";
+import { labelText } from "./markup.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { Incident, Replay } from "./incident.js" */
+/** @import { IncidentLayout } from "./layout.js" */
+
+/**
+ * Says whether a replay has solved the incident, and what the reader had changed for it.
+ * @type {(incident: Incident, replay: Replay) => Child}
+ */
+export function resultView({ t, attempt, showsDebrief }, { chosen }) {
+  const changes = attempt.changesMadeBy(chosen).map(({ change, from, to }) => {
+    const values = { label: labelText(change.label), from: from.label.text, to: to.label.text };
+    return h("p", null, t("incident.changed", values));
+  });
+  return h("div", { class: "replay-result", tabindex: -1 },
+    icon(showsDebrief ? "ok" : "cross", 24),
+    h("div", null, h("b", null, t(showsDebrief ? "incident.solved" : "incident.not-solved")),
+      changes));
+}
+
+/** @type {(layout: IncidentLayout, replay: Replay) => Child} */
+export function explanationView({ incident: { t, attempt, context }, source }, { chosen }) {
+  const costs = attempt.changesMadeBy(chosen).map(({ change, to }) =>
+    h("div", { dir: "auto" }, chosen.length > 1 && `${labelText(change.label)}: `, to.cost));
+  return h("div", { class: "words explanation" },
+    asWritten(context, "explanation", source.explanation),
+    h("div", { class: "costs" }, h("b", null, t("incident.cost")), costs));
+}
+
+/**
+ * Offers the script with the reader's fix, and the code that embeds the incident.
+ * @type {(layout: IncidentLayout, replay: Replay) => Child}
+ */
+export function takeAwayView({ incident, source, markup, scriptPanel }, { answer: { script } }) {
+  const { t, context, layout: { embedPanel } } = incident;
+  const { course, host } = context;
+  const scriptView = () => [
+    scroller(t("play.script"), h("pre", CODE, script)),
+    course && h("a", { href: shareLink(playgroundPage.url, script) }, t("incident.open-script")),
+  ];
+  const embed = () => ({
+    attributes: { icons: host.getAttribute("icons") ?? "" },
+    script: source.script,
+    goal: source.goal,
+    hints: source.hints,
+    explanation: source.explanation,
+    incident: markup,
+  });
+  return h("div", { class: "take-away" },
+    scriptPanel.render(t("incident.script"), scriptView, { part: "script" }),
+    course?.embed && embedPanel.view(t, context, embed));
+}

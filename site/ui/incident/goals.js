@@ -1,0 +1,43 @@
+// An incident's goals, as they stand at the playhead.
+
+import { h } from "../dom.js";
+import { icon } from "../stage/shapes.js";
+
+/** @import { IncidentGoal } from "../../runtime/internal.js" */
+/** @import { IncidentPlayer } from "./player.js" */
+
+const ICONS = { met: "ok", missed: "cross", open: "clock" };
+
+/**
+ * Returns a goal's last point at or before a time. Before its first point, a goal is open.
+ * @param {IncidentGoal} goal
+ * @param {number} ms
+ * @returns {Omit<IncidentGoal["points"][0], "timeMs">}
+ */
+export const pointAt = ({ points }, ms) =>
+  points.findLast(({ timeMs }) => timeMs <= ms) ?? { state: "open", text: "" };
+
+/**
+ * @param {IncidentPlayer} player
+ * @returns {import("../dom.js").Child}
+ */
+export function goalsView(player) {
+  const { t, clock, incident: { shown, showsReplay, showsDebrief, lastReplay } } = player;
+  if (!clock || !shown?.incident) return null;
+  const time = player.timeText(clock.nowMs);
+  const run = t(showsReplay ? "incident.run.replay" : "incident.run.original");
+  const moment = lastReplay ? `${run}, ${time}` : t("incident.at", { time });
+  const items = shown.incident.goals.map((goal) => {
+    const { state, text } = pointAt(goal, clock.nowMs);
+    return h("li", { "data-state": state },
+      h("span", { "role": "img", "aria-label": t(`incident.goal.${state}`) },
+        icon(ICONS[state], 16)),
+      h("span", { dir: "auto" }, goal.label), " ",
+      h("b", null, text));
+  });
+  return [
+    h("p", null, h(showsDebrief ? "small" : "b", null, t("incident.goals")), " ",
+      h("small", null, moment)),
+    h("ul", { "aria-label": t("incident.goals") }, items),
+  ];
+}

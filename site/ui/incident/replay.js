@@ -1,0 +1,34 @@
+// Asks the engine for a replay, which it computes in slices so that the page can show progress.
+
+import { callPlayground } from "../../runtime/calls.js";
+
+/** @import { IncidentRequest, PlaygroundAnswer, Refusal } from "../../runtime/internal.js" */
+/** @import { Context } from "../types.js" */
+
+/**
+ * The engine keeps one unfinished replay, so the incidents of a page must take turns.
+ * @type {Promise<unknown>}
+ */
+let queue = Promise.resolve();
+
+/**
+ * @param {Context["engine"]} engine
+ * @param {string} script the author's
+ * @param {IncidentRequest} request
+ * @param {{ signal: AbortSignal, onPercent: (percent: number) => void }} options
+ * @returns {Promise<PlaygroundAnswer | Refusal>}
+ */
+export function callReplay(engine, script, request, { signal, onPercent }) {
+  const finished = queue.then(async () => {
+    signal.throwIfAborted();
+    onPercent(0);
+    for (;;) {
+      const reply = await callPlayground(engine, script, request, { signal });
+      signal.throwIfAborted();
+      if (!("progress" in reply)) return reply;
+      onPercent(Number(reply.progress));
+    }
+  });
+  queue = finished.catch(() => {});
+  return finished;
+}
