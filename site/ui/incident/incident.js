@@ -62,21 +62,22 @@ export class Incident extends Playground {
   async load({ signal }) {
     if (this.source) return;
     const { t, context } = this;
-    const source = await readSource(t, context.host, signal);
+    const lesson = await readSource(t, context.host, signal);
+    const source = { ...lesson, controls: [], views: ["cluster", "evidence"] };
     const element = markupOf(context.host);
     const mistake = incidentMistake(t, element, source);
     if (mistake) throw klogError("usage", mistake.message, {}, mistake.attribute);
 
     this.markup = /** @type {IncidentSource} */ (readIncident(element));
-    this.source = { ...source, controls: [], views: ["cluster", "evidence"] };
+    Object.assign(this, { source });
     this.script = source.script;
-    this.saved = savedScriptOf(context, this.source);
+    this.saved = savedScriptOf(context, source);
     const key = `${this.saved.key} incident ${this.saved.version}`;
     this.attempt = new Attempt(key, this.markup.changes);
     this.exercise.hintsShown = Math.min(this.attempt.hintsShown, source.hints.length);
     this.results = new IncidentResults(this);
     this.cluster = new Cluster(this, IncidentPlayer);
-    this.columns = new IncidentLayout(this, this.source, this.markup);
+    this.columns = new IncidentLayout(this, source, this.markup);
     void this.showRecorded();
   }
 
@@ -228,10 +229,10 @@ export class Incident extends Playground {
    * @param {RecordedRun} run
    */
   showRun(run) {
-    if (run === this.shown) return;
-    const { original, markup } = this;
+    const { original, markup, shown } = this;
+    if (run === shown) return;
     const evidence = this.cluster?.player.evidence;
-    this.shown = run;
+    Object.assign(this, { shown: run });
     if (evidence && markup && original?.story) {
       evidence.firstCharts = markup.charts;
       evidence.clockMs = markup.clockMs;

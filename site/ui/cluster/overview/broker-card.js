@@ -10,8 +10,8 @@ import { brokerWords, troubleOf } from "./words.js";
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Scene } from "./overview.js" */
 
-const GLYPHS = { "": "broker", "off": "power", "killed": "kill", "stopped": "stop",
-  "stopping": "wait", "isolated": "isolate", "cut-off": "isolate", "slow": "clock", "down": "cross" };
+const GLYPHS = { "": "broker", "off": "power", "killed": "kill", "stopped": "stop", "down": "cross",
+  "stopping": "wait", "isolated": "isolate", "cut-off": "isolate", "slow": "clock" };
 /** From this width the header has a large glyph beside its two lines. */
 const ROOMY_FROM = 136;
 /** From this width a button has room for a word. */

@@ -1,0 +1,201 @@
+// An incident as a reader plays it: the manual's example in an embed, and one of the course's.
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+
+import { expect } from "@playwright/test";
+
+import { violations } from "../support/axe.js";
+import { dist } from "../support/dist.js";
+import { bytesOf, fileOf, folder, pageOf } from "../support/element.js";
+import { test } from "../support/fixture.js";
+import { EXAMPLE } from "../support/incident.js";
+import { pages } from "../support/pages.js";
+import { openLesson, playgroundOf, serveLesson } from "../support/playground.js";
+import { exhaustiveIf } from "../support/tier.js";
+
+const SECRETS = /Lunch brings|second machine|smaller batches|load 5\/s|@lunch|Next one/;
+const WITH_ONWARD = EXAMPLE.replace("</div>", '</div><a slot="onward" href="#next">Next one</a>');
+const COURSE_PAGE = "en/on-call-charged-twice.html";
+
+const timeOf = ({ element }) => element.getByRole("slider");
+const changeOf = ({ element }, name) => element.getByRole("combobox", { name });
+const resultOf = ({ element }) => element.locator(".replay-result");
+const lessonOf = ({ element }) => element.evaluate((host) => host.result.lesson);
+const expectTime = (play, time) => expect(timeOf(play)).toHaveAttribute("aria-valuetext", time);
+const expectSolved = (play) => expect(resultOf(play)).toContainText(play.t("incident.solved"));
+
+async function replayWith(play, change, label) {
+  await changeOf(play, change).selectOption({ label });
+  await play.button("incident.replay").click();
+}
+
+async function solve(play) {
+  await replayWith(play, "Mailers", "2");
+  await expectSolved(play);
+}
+
+async function expectNoSecrets({ element }) {
+  expect(await element.evaluate((host) => host.shadowRoot.innerHTML)).not.toMatch(SECRETS);
+  await expect(element.getByText(SECRETS).filter({ visible: true })).toHaveCount(0);
+}
+
+test("a wrong change explains nothing, and a fix brings the debrief", async ({ page, site }) => {
+  const play = await openLesson({ page, site }, WITH_ONWARD);
+  await expectTime(play, "12:00:25");
+  await play.button("incident.replay").click();
+  await expect(play.status).toHaveText(play.t("incident.unchanged"));
+
+  await replayWith(play, "linger.ms", "0");
+  await expect(resultOf(play)).toContainText(play.t("incident.not-solved"));
+  await expectTime(play, "12:00:50");
+  await expect(page.getByRole("img", { name: "Missed" })).toHaveCount(2);
+  await expectNoSecrets(play);
+  expect(await violations(page, "klog-playground")).toEqual([]);
+  await play.button("incident.run.original").click();
+  await expect(page.getByText("Original, 12:00:50")).toBeVisible();
+  await timeOf(play).press("Home");
+  await expect(page.getByRole("img", { name: "Missed" })).toHaveCount(0);
+
+  await play.button("incident.put-back").click();
+  await solve(play);
+  await expect(page.locator(".explanation")).toHaveText(/Lunch brings.*second machine\.$/);
+  await expect(page.getByRole("link", { name: "Next one" })).toBeVisible();
+  expect(await lessonOf(play))
+    .toMatchObject({ replays: 2, changes: [{ label: "Mailers", from: "1", to: "2" }] });
+  expect(await violations(page, "klog-playground")).toEqual([]);
+
+  await play.button("incident.try-another").click();
+  await expectTime(play, "12:00:25");
+  await play.button("incident.resume").click();
+  await expectSolved(play);
+});
+
+test("work survives a reload and a new language, until reset()", async ({ page, site }) => {
+  const play = await openLesson({ page, site }, EXAMPLE);
+  await page.getByRole("button", { name: "Hint 1 of 1" }).click();
+  await changeOf(play, "Mailers").selectOption({ label: "2" });
+  await page.reload();
+  await expect(page.locator("[part=help]")).toContainText("In Charts");
+  expect(await play.element.evaluate(async (host) => (await host.run()).state)).toBe("solved");
+
+  await page.reload();
+  await expectSolved(play);
+  expect(await lessonOf(play)).toMatchObject({ replays: 1, hintsOpened: 1 });
+  await play.element.evaluate((host) => host.setAttribute("lang", "th"));
+  await expectSolved(playgroundOf(play.element, "th"));
+
+  await play.element.evaluate((host) => host.reset());
+  await expectTime(play, "12:00:25");
+  await expect(changeOf(play, "Mailers")).toHaveValue("0");
+  await expectNoSecrets(play);
+});
+
+test("at 320 px nothing overflows, and the result comes into view", async ({ page, site }) => {
+  await page.setViewportSize({ width: 320, height: 600 });
+  const play = await openLesson({ page, site }, EXAMPLE.replace('loading="lazy"', ""));
+  await play.button("play.start").click();
+  await expectTime(play, "12:00:25");
+  await replayWith(play, "linger.ms", "0");
+  await expect(resultOf(play)).toBeFocused();
+  await expect(resultOf(play)).toBeInViewport({ ratio: 1 });
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+});
+
+test("a slide and paper give nothing away", async ({ page, site }) => {
+  const play = await openLesson({ page, site },
+    WITH_ONWARD.replace('loading="lazy"', 'present views="script transcript"'));
+  await expectTime(play, "12:00:25");
+  expect(await play.element.evaluate((host) => host.next())).toBe(false);
+  await expectNoSecrets(play);
+  await page.emulateMedia({ media: "print" });
+  await expect(page.locator(".paper-picture")).toBeVisible();
+  await expectNoSecrets(play);
+});
+
+for (const [key, from, to] of [
+  ["incident.bad.no-time", 'data-at="25s"', ""],
+  ["incident.cannot-open", "load 5/s", "load 5/s --oops"],
+]) {
+  test(`the error ${key} gives nothing away`, async ({ page, site }) => {
+    const html = WITH_ONWARD.replace("<div hidden>", "<div>").replace(from, to);
+    const play = await openLesson({ page, site }, html);
+    await expect(play.alert).toContainText(play.t(key));
+    await expectNoSecrets(play);
+  });
+}
+
+test("a change that cannot run can be put back", async ({ page, site }) => {
+  const play = await openLesson({ page, site }, EXAMPLE.replace("linger.ms=0", "linger.ms=x"));
+  await replayWith(play, "linger.ms", "0");
+  await expect(play.alert).toContainText(play.t("incident.cannot-replay"));
+  await play.button("incident.put-back").click();
+  await solve(play);
+});
+
+for (const by of ["module", "all"]) {
+  test(`the ${by} script plays it`, exhaustiveIf(true), async ({ page, site }) => {
+    serveLesson(site, { "index.html": pageOf({ by, tags: EXAMPLE }) });
+    await page.goto(`${site.url}lesson/index.html`);
+    await solve(playgroundOf(page.locator("klog-playground")));
+  });
+}
+
+test("two incidents share an engine on a page from a disk", async ({ page }, info) => {
+  const file = info.outputPath("lesson.html");
+  const second = EXAMPLE.replace("late-receipts", "second").replace("wait 40s", "wait 41s");
+  const tags = (EXAMPLE + second).replaceAll('"lazy"', '"eager"');
+  writeFileSync(file, pageOf({ files: `${pathToFileURL(folder)}/`, sealed: false, tags }));
+  await page.goto(pathToFileURL(file).href);
+  await solve(playgroundOf(page.locator("#second")));
+  await expectTime(playgroundOf(page.locator("#late-receipts")), "12:00:25");
+});
+
+test("the course's incident plays before the engine has loaded", async ({ page, site }) => {
+  await page.route(/\.wasm$/, () => {});
+  await page.goto(site.url + COURSE_PAGE);
+  const play = playgroundOf(page.locator("klog-playground"));
+  await page.getByRole("tab", { name: "Groups" }).click();
+  await expect(page.getByRole("tabpanel")).toContainText("billing");
+  await page.getByRole("combobox", { name: play.t("player.speed") }).selectOption("30");
+  await play.button("run.run").click();
+  await expect(timeOf(play)).toHaveValue(await timeOf(play).getAttribute("max"));
+  await expect(play.button("run.run")).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+});
+
+test("the iframe from Embed this reports its result to its page", async ({ page, site }) => {
+  await page.goto(site.url + COURSE_PAGE);
+  const play = playgroundOf(page.locator("klog-playground"));
+  await replayWith(play, "max.poll.records", "10");
+  await play.open("embed.title");
+  const code = await page.getByRole("textbox", { name: play.t("embed.frame") }).inputValue();
+
+  site.spoil(/teacher\.html$/, () =>
+    ({ status: 200, body: Buffer.from(code), headers: { "content-type": "text/html" } }));
+  await page.goto(`${site.url}teacher.html`);
+  const message = page.evaluate(() => new Promise((resolve) => {
+    window.addEventListener("message", ({ data }) => data.type === "klog-result" && resolve(data));
+  }));
+  const framed = playgroundOf(page.frameLocator("iframe").locator("klog-playground"));
+  await replayWith(framed, "max.poll.records", "10");
+  expect(await message)
+    .toMatchObject({ state: "solved", lesson: { replays: 1, changes: [{ to: "10" }] } });
+});
+
+test("a lesson with a cluster and the entry scripts lack its code", async ({ page, site }) => {
+  const hasIncident = (code) => /["`](incident|evidence)\.[a-z]|\.run-bar|\.evidence-/.test(code);
+  const { file } = pages.find((each) => /^en\/(?!index|authors|playground)/.test(each.file)
+    && /<klog-playground [^>]*views="cluster/.test(each.html));
+  await page.goto(site.url + file);
+  await page.locator("klog-playground[views^=cluster]").first().scrollIntoViewIfNeeded();
+  await page.locator("klog-playground .timed").first().waitFor();
+  for (const path of site.requests.filter((each) => /\.(js|html)$/.test(each))) {
+    expect(hasIncident(readFileSync(join(dist, path), "utf8")), path).toBe(false);
+  }
+  for (const name of ["klog-demo.js", fileOf("klog-views", ".js")]) {
+    expect(hasIncident(bytesOf(name)), name).toBe(false);
+  }
+  expect(hasIncident(bytesOf(fileOf("klog-cluster", ".js")))).toBe(true);
+});
