@@ -76,21 +76,8 @@ func (s *runner) expect(c *command, rules expectRules) *Error {
 		if strings.HasPrefix(want.Name(), "--") {
 			continue
 		}
-		q := query{
-			rules:   rules,
-			model:   s.model,
-			last:    &s.last,
-			watcher: s.watcher,
-			command: c,
-			at:      s.target(),
-			want:    want,
-			name:    want.Subject(),
-			limit:   len(want.Text) + syntax.MaxBrief,
-		}
-		got, why, err := q.answer()
-		if want.IsCount() {
-			got = strconv.Itoa(q.length(got))
-		}
+		q := s.newQuery(c, want, rules)
+		got, why, err := q.value()
 		s.cluster.Spend(q.operations)
 		if err != nil {
 			return s.failure(c, err)
@@ -111,6 +98,32 @@ func (s *runner) expect(c *command, rules expectRules) *Error {
 		s.out.Verdict("ok", "")
 	}
 	return nil
+}
+
+func (s *runner) newQuery(c *command, want syntax.Value, rules expectRules) *query {
+	return &query{
+		rules:   rules,
+		model:   s.model,
+		last:    &s.last,
+		watcher: s.watcher,
+		command: c,
+		at:      s.target(),
+		want:    want,
+		name:    want.Subject(),
+		limit:   len(want.Text) + syntax.MaxBrief,
+	}
+}
+
+// Measure returns the present value of one expectation of an expect command, if it has one. It adds
+// no step to the session, which must have started in Kafka mode.
+func (s *Session) Measure(c *command, want syntax.Value) (value string, ok bool) {
+	if s.whyNot(c) != nil {
+		return "", false
+	}
+	q := s.newQuery(c, want, kafkaExpectations)
+	q.watcher = nil
+	value, why, err := q.value()
+	return value, err == nil && why == unknown{}
 }
 
 // shorten cuts a list that is much longer than the expected one, as a load makes them.

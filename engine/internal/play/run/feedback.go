@@ -79,6 +79,12 @@ var wordings = map[string]wording{
 		"record ที่ลำดับสลับใน log "},
 	"skipped": {"The group has skipped {0}, but should have skipped {1}.",
 		"record ที่ group ข้ามไปโดยไม่ได้ process "},
+	"handled": {"The group has handled {0}, but should have handled {1}.",
+		"record ที่ group จัดการแล้ว "},
+	"out-of-order": {"The group has processed {0} out of order, but that should be {1}.",
+		"record ที่ group process ผิดลำดับ "},
+	"max-latency": {"The longest wait for the group was {0}, but should be {1}.",
+		"เวลาที่ record รอ group นานที่สุด "},
 	"coordinator": {"The coordinator is broker {0}, but should be {1}.", "coordinator "},
 	"slowest-ack": {"The slowest ack took {0}, but should take {1}.", "เวลารอ ack ที่นานที่สุด "},
 }

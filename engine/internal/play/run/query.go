@@ -65,7 +65,16 @@ func (q *query) selectsRecord(r *model.Record) bool {
 	return q.selects(r.Partition)
 }
 
-// answer returns the value in canonical form, or why there is none.
+// value returns what the expectation compares, in canonical form, or why there is nothing.
+func (q *query) value() (text string, why unknown, err error) {
+	text, why, err = q.answer()
+	if q.want.IsCount() {
+		text = strconv.Itoa(q.length(text))
+	}
+	return text, why, err
+}
+
+// answer is like value, but returns the list itself for a count.
 func (q *query) answer() (text string, why unknown, err error) {
 	if syntax.IsOfConsumer(q.name) {
 		text, why = q.ofConsumer()
@@ -246,6 +255,12 @@ func (q *query) ofConsumer() (text string, why unknown) {
 		return q.values(totals.Processed), why
 	case "skipped":
 		return q.skipped(g), why
+	case "handled":
+		return q.handled(g), why
+	case "out-of-order":
+		return q.outOfOrder(g), why
+	case "max-latency":
+		return q.maxLatency(g), why
 	case "lost":
 		return itoa(totals.Lost), why
 	case "repeated":

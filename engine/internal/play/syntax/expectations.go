@@ -54,6 +54,9 @@ var expectations = []param{
 	{name: "skipped", kind: kindValues, mode: kafkaMode},
 	{name: "slowest-ack", kind: kindDuration, mode: kafkaMode},
 	{name: "coordinator", kind: kindChoice, hint: BrokerNames + "|none", mode: kafkaMode},
+	{name: "handled", kind: kindValues, mode: kafkaMode},
+	{name: "out-of-order", kind: kindValues, mode: kafkaMode},
+	{name: "max-latency", kind: kindDuration, mode: kafkaMode},
 }
 
 // The expectations that --on, --group and --from apply to.
@@ -61,7 +64,8 @@ var (
 	perBroker = []string{"log-start", "log-end", "high-watermark", "segments", "log",
 		"last-stable", "readable", "aborted", "markers"}
 	perGroup = []string{"processed", "committed", "lost", "repeated", "assigned", "revoked",
-		"members", "idle", "generation", "group-state", "lag", "skipped"}
+		"members", "idle", "generation", "group-state", "lag", "skipped", "handled", "out-of-order",
+		"max-latency"}
 	perConsumer = append([]string{"position"}, perGroup...)
 	takesGroup  = slices.Concat(perGroup, []string{"coordinator"}) // all groups have the same one
 )

@@ -97,6 +97,15 @@ func (v Value) Range() (low, high option.Value, ok bool) {
 	return v.readRange(v.Text)
 }
 
+// IsNumber reports whether an expectation is a number, a size or a duration.
+func (v Value) IsNumber() bool { return v.takesRange() }
+
+// NumberOf reads a value of such an expectation in canonical form. It returns 0 for other text.
+func (v Value) NumberOf(actual string) int64 {
+	number, _ := v.spec().Read(actual)
+	return number.N
+}
+
 // Admits reports whether a value in canonical form is the expected one, or in its range.
 func (v Value) Admits(actual string) bool {
 	low, high, isRange := v.Range()

@@ -85,6 +85,7 @@ type History struct {
 	Offset int64
 
 	IsDeadLettered bool
+	handledMs      int64 // when it was first processed or dead-lettered
 }
 
 // Consumer returns the one of that name or, for "", the one that has started last. It may be nil.
@@ -209,7 +210,12 @@ func (m *Model) processed(e event.Processed) {
 	for i, r := range c.Polled[:e.Count] {
 		history := g.histories[r.Record]
 		c.Done[i] = Work{r, g.seen.has(r), history, r.Record.hasSMS}
-		if history.Times++; history.Times == 1 {
+		if !history.isHandled() {
+			history.handledMs = m.NowMs
+		}
+		history.Times++
+		if history.Times == 1 {
+			g.checkOrder(r.Record)
 			history.By, history.Offset = c, r.Offset
 		} else if history.Times == 2 {
 			m.ProcessedTwice = Harm{m.ProcessedTwice.Count + 1, r.Record}

@@ -17,6 +17,10 @@ type Group struct {
 	Topics    []*Topic    // that its consumers have read
 	Totals
 
+	// OutOfOrder lists the records that it first processed after a later one with the same key.
+	OutOfOrder      []*Record
+	newestProcessed map[topicKey]int // the highest Record.ID
+
 	// What the coordinator knows. It lists a restarted member twice, until the old run expires.
 	State      group.State // Dead until somebody joins or commits
 	Generation int32
@@ -47,15 +51,16 @@ func (l Listing) IsStale() bool { return l.ID != l.Member.memberID }
 
 func newGroup(name string) *Group {
 	return &Group{
-		Name:      name,
-		State:     group.Dead,
-		commits:   map[*Partition]int64{},
-		seen:      newReadSet(),
-		histories: map[*Record]History{},
-		progress:  map[*Partition]progress{},
-		work:      map[*Partition]int64{},
-		finished:  map[*Partition]int{},
-		starts:    map[*Topic][]int64{},
+		Name:            name,
+		State:           group.Dead,
+		newestProcessed: map[topicKey]int{},
+		commits:         map[*Partition]int64{},
+		seen:            newReadSet(),
+		histories:       map[*Record]History{},
+		progress:        map[*Partition]progress{},
+		work:            map[*Partition]int64{},
+		finished:        map[*Partition]int{},
+		starts:          map[*Topic][]int64{},
 	}
 }
 

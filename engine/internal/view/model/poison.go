@@ -43,6 +43,9 @@ func (m *Model) processingFailed(p *Partition, e event.ProcessingFailed) {
 	g.reach(p, e.Offset+1)
 	history := g.histories[failed.Record]
 	if e.Policy == event.DeadLetterOnError && !history.IsDeadLettered {
+		if !history.isHandled() {
+			history.handledMs = m.NowMs
+		}
 		history.IsDeadLettered = true
 		g.histories[failed.Record] = history
 		m.DeadLettered++

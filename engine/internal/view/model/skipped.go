@@ -74,18 +74,12 @@ func (g *Group) skippedFrom(p *Partition, first int64) (skipped []*Record) {
 	end, settled := g.passed(p), g.held()
 	for _, l := range p.Candidates() {
 		for c := range copiesOf(l.history(), first, end) {
-			if r := c.Record; !settled[r] && !g.hasHandled(r) && r.cleaned != Compacted {
+			if r := c.Record; !settled[r] && !g.HasHandled(r) && r.cleaned != Compacted {
 				settled[r], skipped = true, append(skipped, r)
 			}
 		}
 	}
 	return skipped
-}
-
-// hasHandled reports whether the group has processed a record, or sent it to a dead-letter topic.
-func (g *Group) hasHandled(r *Record) bool {
-	history := g.histories[r]
-	return history.Times > 0 || history.IsDeadLettered
 }
 
 // held returns the records that the group's consumers have polled, and not processed yet.
@@ -103,7 +97,7 @@ func (g *Group) held() map[*Record]bool {
 func (g *Group) advanceFinished(p *Partition) {
 	for _, b := range p.written[g.finished[p]:] {
 		for _, r := range slices.Backward(b.Batch.Records) { // the last is the likeliest to be left
-			if !g.hasHandled(r) {
+			if !g.HasHandled(r) {
 				return
 			}
 		}
@@ -118,7 +112,7 @@ func (g *Group) mayHaveSkipped(p *Partition) bool {
 	for _, b := range p.written[g.finished[p]:] {
 		for _, r := range b.Batch.Records {
 			isPassed := Copy{b, r}.Offset() < end
-			if isPassed && !held[r] && !g.hasHandled(r) {
+			if isPassed && !held[r] && !g.HasHandled(r) {
 				return true
 			}
 		}
