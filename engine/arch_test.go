@@ -33,6 +33,7 @@ var layers = []string{
 	"picture power resend cut",
 	"scenario demo demo/golden kafkaapi",
 	"internal/play/playground",
+	"internal/play/incident",
 	"internal/play/run",
 	"internal/play/step internal/play/kafka",
 	"internal/play/client",

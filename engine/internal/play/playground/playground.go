@@ -24,8 +24,12 @@ var (
 // New returns the function that answers: see scenario.Playground.
 func New() func(script []byte, request map[string]string) (json []byte, s *run.Session) {
 	var last *playground // a press on the script that ran last runs only its own lines
+	var incidents incidents
 	return func(data []byte, request map[string]string) ([]byte, *run.Session) {
 		p := newPlayground(string(data), request)
+		if request["incident"] != "" {
+			return incidents.answer(p)
+		}
 		switch request["describe"] {
 		case "controls":
 			return jsonenc.Append(nil, control.Describe()), p.Session

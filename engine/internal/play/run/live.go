@@ -54,8 +54,11 @@ func (s *Session) RoomToRun(ms int64) (fitsMs int64, limit string) {
 }
 
 func (s *Session) isTooBusyToRun() bool {
-	return s.cluster != nil && (s.events > maxRunEvents || s.cluster.Operations() > maxRunOperations ||
-		s.story.Size() > maxRunStoryBytes || !s.story.Complete())
+	if s.cluster == nil {
+		return false
+	}
+	isStoryFull := s.story != nil && (s.story.Size() > maxRunStoryBytes || !s.story.Complete())
+	return isStoryFull || s.events > maxRunEvents || s.cluster.Operations() > maxRunOperations
 }
 
 // WithinRunLimit calls a function that runs commands, and reports whether Run could have done as

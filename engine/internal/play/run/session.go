@@ -55,6 +55,9 @@ type Options struct {
 	// Playground adds feedback and the check's story to the goal's JSON, and leaves out the commands
 	// that a story offers. It allows Tick and Amend.
 	Playground bool
+
+	// ForOperator limits a story in Kafka mode to what an operator could see.
+	ForOperator bool
 }
 
 // KafkaNote is a note on Kafka, at a command.
@@ -118,6 +121,7 @@ func New(o Options) *Session {
 	if o.Story {
 		s.story = story.New(words, o.MaxBytes)
 		s.story.HasEvidence = o.Evidence
+		s.story.ForOperator = o.ForOperator
 	}
 	return s
 }

@@ -40,7 +40,7 @@ type log struct {
 func newLog(m *model.Log, broker *actor, p *partition) *log {
 	return &log{
 		Log:       m,
-		id:        m.Name + "/" + p.id,
+		id:        replicaID(m),
 		broker:    broker,
 		partition: p,
 		batchIDs:  map[*model.Stored]string{},
@@ -61,6 +61,8 @@ type recordCopy struct {
 	committed bool
 	holding   model.Holding
 }
+
+func replicaID(l *model.Log) string { return l.Name + "/" + l.Partition.Name }
 
 func (l *log) row() row { return row{"replicas", l.id} }
 

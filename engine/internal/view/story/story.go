@@ -13,7 +13,7 @@
 //   - The types named ...Narrator each write the entries of one subject, and dispatcher passes each
 //     event to one of them.
 //   - stepMode narrates every event. kafkaMode takes its sentences from package report, and sums up
-//     the routine. Story.Begin chooses between them.
+//     the routine. operatorMode has no sentences. Story.Begin chooses between them.
 package story
 
 import (
@@ -29,6 +29,9 @@ import (
 //
 // Concurrency: one goroutine at a time.
 type Story struct {
+	// ForOperator limits a story in Kafka mode to what an operator could see. Set it before Begin.
+	ForOperator bool
+
 	output
 	cluster *common // nil until Begin
 	mode    mode    // nil until Begin
@@ -74,9 +77,12 @@ func (s *Story) Begin(m *model.Model) {
 		s.cluster.logs.settle()
 	}
 	s.cluster = newCommon(s.output, m)
-	if m.Settings.KafkaMode {
+	switch {
+	case s.ForOperator:
+		s.mode = newOperatorMode(s.cluster)
+	case m.Settings.KafkaMode:
 		s.mode = newKafkaMode(s.cluster, s.HasEvidence)
-	} else {
+	default:
 		s.mode = newStepMode(s.cluster)
 	}
 	setup := s.cluster.addSetup()
@@ -97,7 +103,7 @@ func (s *Story) Before(e event.Event) {
 
 // LogObserver returns the observer to pass to the model between Before and After. It may be nil.
 func (s *Story) LogObserver() model.LogObserver {
-	if s == nil || !s.isFollowing {
+	if s == nil || !s.isFollowing || s.ForOperator {
 		return nil
 	}
 	return s.cluster.logRows
