@@ -1,0 +1,125 @@
+package incident
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	"kaenlog/engine/scenario"
+	"kaenlog/scripts/site/source"
+)
+
+// answer has the fields of the engine's answers that this package reads.
+type answer struct {
+	Refusal   string
+	Progress  *int
+	Script    string
+	Solutions [][2]int
+	Problems  []struct {
+		Part                 string
+		Line, Change, Choice int
+		Message              string
+	}
+}
+
+// request returns what the element would ask the engine, after the reader has taken some choices.
+func (in *Incident) request(kind, lang string, choices ...Choice) map[string]string {
+	request := map[string]string{
+		"incident": kind,
+		"lang":     lang,
+		"goal":     in.GoalText(lang),
+		"alert":    in.Alert,
+	}
+	for _, c := range choices {
+		request["set"] += c.Set.String() + "\n"
+		request["run"] += c.Run.String() + "\n"
+	}
+	return request
+}
+
+// ask repeats a request until the engine has finished with it.
+func (in *Incident) ask(request map[string]string) (a answer, data []byte, err error) {
+	engine := scenario.Playground()
+	for {
+		a = answer{}
+		data, _ = engine([]byte(in.Script), request)
+		if err := json.Unmarshal(data, &a); err != nil {
+			return a, nil, err
+		}
+		if a.Refusal != "" {
+			return a, nil, errors.New(a.Refusal)
+		}
+		if a.Progress == nil {
+			return a, data, nil
+		}
+	}
+}
+
+// Replay returns the engine's answer, as JSON, for a replay with some choices.
+func (in *Incident) Replay(lang string, choices ...Choice) ([]byte, error) {
+	_, data, err := in.ask(in.request("replay", lang, choices...))
+	return data, err
+}
+
+// Check tries each choice alone, and reports the engine's problems. It returns the choices that
+// solve the incident, each as CHANGE=CHOICE.
+//
+// Concurrency: calls may run in parallel, each with its own errs.
+func (in *Incident) Check(errs *source.Errors) (solutions []string) {
+	request := in.request("check", "en")
+	for i, change := range in.Changes {
+		for j, c := range change.Choices {
+			request[fmt.Sprintf("set.%d.%d", i, j)] = c.Set.String()
+			request[fmt.Sprintf("run.%d.%d", i, j)] = c.Run.String()
+		}
+	}
+	pos := source.Start(in.file(".json"))
+	a, _, err := in.ask(request)
+	if err != nil {
+		errs.Add(pos, "%v", err)
+	}
+	for _, p := range a.Problems {
+		switch {
+		case p.Part == "script":
+			errs.Add(source.Pos{File: in.file(".klog"), Line: p.Line}, "%s", p.Message)
+		case p.Choice >= 0:
+			errs.Add(pos, "%s: %s", in.choiceName(p.Change, p.Choice), p.Message)
+		default:
+			errs.Add(pos, "%s: %s", p.Part, p.Message)
+		}
+	}
+	for _, s := range a.Solutions {
+		solutions = append(solutions, in.choiceName(s[0], s[1]))
+	}
+	return solutions
+}
+
+func (in *Incident) choiceName(change, choice int) string {
+	return in.Changes[change].Name + "=" + in.Changes[change].Choices[choice].Name
+}
+
+// scriptWith returns the script after some choices.
+func (in *Incident) scriptWith(choices ...Choice) (string, error) {
+	a, _, err := in.ask(in.request("script", "en", choices...))
+	return a.Script, err
+}
+
+// KafkaScripts returns what a real cluster must confirm: the script that expects its symptom, and
+// the script with one fix, which expects the goals.
+func (in *Incident) KafkaScripts() (symptom, fixed string, err error) {
+	symptom = in.Script + strings.Join(in.Kafka.Symptom, "\n") + "\n"
+	for i, change := range in.Changes {
+		for j, c := range change.Choices {
+			if in.choiceName(i, j) != in.Kafka.Fix {
+				continue
+			}
+			fixed, err = in.scriptWith(c)
+			for _, g := range in.Goals {
+				fixed += g.Expect + "\n"
+			}
+			return symptom, fixed, err
+		}
+	}
+	return "", "", fmt.Errorf("%s: the fix %q is not a choice", in.file(".json"), in.Kafka.Fix)
+}
