@@ -2,12 +2,12 @@
 
 import { all } from "./dom.js";
 
-/** Opens what is closed before a print, and closes it again. */
+/** Opens what is closed while the page prints, apart from an incident's hints and debrief. */
 export function openForPrint() {
   /** @type {HTMLDetailsElement[]} */
   let opened = [];
   const open = () => {
-    for (const each of all("details:not([open])")) {
+    for (const each of all("details:not([open], .spoiler)")) {
       if (!(each instanceof HTMLDetailsElement)) continue;
       each.open = true;
       opened.push(each);

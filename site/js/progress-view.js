@@ -5,6 +5,7 @@ import { button } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
 import { clearScripts } from "../ui/playground/persistence.js";
 import { all, mount } from "./dom.js";
+import { markIncidents } from "./on-call.js";
 import { enableRoute } from "./route.js";
 
 /** @import { KlogDemoElement, KlogElement, KlogPlaygroundElement } from "../embed/element.mjs" */
@@ -33,6 +34,7 @@ export function showProgress(footer, { t, progress, root, name }) {
   const update = progress.onStore = () => {
     for (const draw of [...marks, form]) draw();
     drawRoute(progress.solved);
+    markIncidents(t, progress.solved);
   };
   update();
 

@@ -12,7 +12,7 @@
  * @typedef {object} Record
  * @property {string} build the build whose engine reproduced the sections in `proved`
  * @property {string[]} proved "demo#section", each the same as the golden text, byte for byte
- * @property {string[]} solved the pages whose exercise was solved, oldest first
+ * @property {string[]} solved the pages whose exercise or incident was solved, oldest first
  * @property {{ [id: string]: Guess }} guesses
  * @property {{ [id: string]: number }} answers the one that was checked last, from 0
  */
@@ -62,7 +62,7 @@ export class Progress {
     });
   }
 
-  /** The pages whose exercise was solved, oldest first. */
+  /** The pages whose exercise or incident was solved, oldest first. */
   get solved() {
     return this.record.solved;
   }

@@ -9,7 +9,7 @@ document.addEventListener("DOMContentLoaded", () => {
   if (dataset.scripts === "loading") dataset.scripts = "failed"; // the page script has not run
 });
 
-// The front page's recording downloads beside the page script, and not after it. A link in the
+// An opening recording downloads beside the page script, and not after it. A link in the
 // HTML would also fetch it for a saved course, which needs none, and with Save-Data.
 const recording = document.currentScript?.dataset.preload;
 const savesData = Reflect.get(navigator, "connection")?.saveData;

@@ -19,7 +19,9 @@ type Directive struct {
 	offset    int
 }
 
-var containers = []string{"quiz", "predict", "note", "guide", "answer", "exercise", "code"}
+var containers = []string{
+	"quiz", "predict", "note", "guide", "answer", "exercise", "incident", "code",
+}
 
 var kindDirective = ast.NewNodeKind("Directive")
 

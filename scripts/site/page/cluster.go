@@ -10,7 +10,7 @@ import (
 
 // The cluster view is large, so the elements' views are built with and without it.
 
-const clusterMessages = "cluster."
+var clusterMessages = []string{"cluster.", "evidence.", "incident."}
 
 // inKafkaMode returns the names of the scenarios that are in Kafka mode.
 func inKafkaMode(scenarios map[string]string) []string {
@@ -40,9 +40,9 @@ func (c Client) MessagesWithoutCluster() map[string]map[string]string {
 	some := map[string]map[string]string{}
 	for lang, messages := range c.Messages {
 		some[lang] = maps.Clone(messages)
-		maps.DeleteFunc(some[lang], func(key, _ string) bool {
-			return strings.HasPrefix(key, clusterMessages)
-		})
+		for key := range withPrefix(messages, clusterMessages) {
+			delete(some[lang], key)
+		}
 	}
 	return some
 }

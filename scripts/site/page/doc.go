@@ -6,7 +6,7 @@
 // its promise, or a reference, excerpt, program or guide is unused.
 //
 // A page is a sequence of parts (part.go). A part has prose, and may have exhibits that are shown
-// beside it. The first five are players. A player is the only exhibit of its part, so diagrams and
+// beside it. The first six are players. A player is the only exhibit of its part, so diagrams and
 // code then stand in the prose.
 //
 //	:::guide NAME … :::         a <klog-playground>, and a numbered list of the steps that drive
@@ -15,6 +15,9 @@
 //	:::golden SCENARIO          a <klog-playground> that shows and replays a scenario's transcript
 //	:::playground NAME [wide]   a <klog-playground> for a preset or a scenario
 //	:::exercise PRESET … :::    a <klog-playground> with a task, feedback, hints and a solution
+//	:::incident NAME … :::      all of the page on-call-NAME: an alert, hints and a debrief;
+//	                            package incident reads its script, goals and changes
+//	:::incidents                a card for each incident
 //	:::key                      the stage's marks with captions
 //	:::inspector                a <klog-inspector>
 //	:::audit                    a <klog-audit>, which checks the reader's settings

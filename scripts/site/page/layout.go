@@ -63,9 +63,13 @@ func (l *layout) block(n ast.Node) {
 	l.add(n, block{html: l.html(n), isParagraph: n.Kind() == ast.KindParagraph})
 }
 
+// oncePerPage lists the directives that take no argument, and that a page may have only once.
+var oncePerPage = []string{
+	"inspector", "audit", "key", "http", "references", "glossary", "deeper", "incidents",
+}
+
 func (l *layout) directive(n *markdown.Directive) {
-	once := []string{"inspector", "audit", "key", "http", "references", "glossary", "deeper"}
-	if slices.Contains(once, n.Name) && (n.Arg != "" || l.count[n.Name] > 1) {
+	if slices.Contains(oncePerPage, n.Name) && (n.Arg != "" || l.count[n.Name] > 1) {
 		l.errorf(n, ":::%s takes no argument and may appear once on a page", n.Name)
 		return
 	}
@@ -84,14 +88,12 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.add(n, l.playground(n))
 	case "guide":
 		l.guide(n)
-	case "answer":
-		l.add(n, block{html: l.guideAnswer(n)})
 	case "exercise":
 		l.add(n, l.exercise(n))
-	case "code":
-		l.add(n, block{html: l.program(n), isProgram: true})
-	case "setup":
-		l.add(n, block{html: l.languageSetup(n)})
+	case "incidents":
+		l.add(n, l.incidentList())
+	case "incident":
+		l.errorf(n, ":::incident belongs on the page %q", incidentPrefix+n.Arg)
 	case "inspector":
 		l.Interactive = l.Interactive || l.assets.Medium == Site
 		l.add(n, block{kind: tool, wide: true, html: l.execute("inspector", l.assets.Medium == Site)})
@@ -104,6 +106,20 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.add(n, block{kind: figure, html: l.picture(n)})
 	case "http":
 		l.add(n, block{kind: tool, html: l.httpForm(n)})
+	default:
+		l.proseDirective(n)
+	}
+}
+
+// proseDirective adds a directive that has no exhibit.
+func (l *layout) proseDirective(n *markdown.Directive) {
+	switch n.Name {
+	case "answer":
+		l.add(n, block{html: l.guideAnswer(n)})
+	case "code":
+		l.add(n, block{html: l.program(n), isProgram: true})
+	case "setup":
+		l.add(n, block{html: l.languageSetup(n)})
 	case "quiz":
 		l.add(n, block{html: l.quiz(n)})
 	case "predict":

@@ -28,6 +28,7 @@ var widgetMessages = []struct {
 	{regexp.MustCompile(`views="[^"]*crash-sweep`), []string{"crash-sweep."}},
 	{regexp.MustCompile(`views="[^"]*cut-`), []string{"cut.", "cut-append.", "cut-sweep."}},
 	{regexp.MustCompile(`<section class="http"`), []string{"http."}},
+	{regexp.MustCompile(`<nav class="incidents"`), []string{"on-call."}},
 }
 
 var exampleMessages = []string{"example.", "confirmed."}
@@ -98,9 +99,9 @@ func (v *pageView) widgets() (presets map[string]preset.Preset, html string) {
 var runsAttr = regexp.MustCompile(` data-runs="([^"]+)"`)
 
 // OpeningRuns returns the URL of the recording that plays as the page opens, or "". Only the front
-// page has one.
+// page and the incidents have one.
 func (v *pageView) OpeningRuns() string {
-	if v.Name != homePage {
+	if v.Name != homePage && !v.IsIncident() {
 		return ""
 	}
 	match := runsAttr.FindStringSubmatch(v.content())

@@ -39,16 +39,19 @@ func (c *course) addPage(n *source.Node) {
 	c.order = append(c.order, n.Text)
 }
 
+// pageNames returns the pages of orderFile, and then those of the incidents, which no menu lists.
+func (c *course) pageNames() []string { return slices.Concat(c.order, c.incidentPages()) }
+
 func (c *course) parsePages() {
 	for _, e := range c.editions {
 		dir := "site/content/" + e.Lang + "/"
 		e.pages = map[string]*document{}
-		for _, name := range c.order {
+		for _, name := range c.pageNames() {
 			e.pages[name] = e.parseDocument(dir+name+".md", name)
 		}
 		files, _ := fs.Glob(c.repo, dir+"*.md") // fails only for a malformed pattern
 		for _, file := range files {
-			if !slices.Contains(c.order, strings.TrimSuffix(path.Base(file), ".md")) {
+			if e.pages[strings.TrimSuffix(path.Base(file), ".md")] == nil {
 				c.errs.Add(source.Start(file), "%s does not list this page", orderFile)
 			}
 		}
@@ -58,7 +61,11 @@ func (c *course) parsePages() {
 func (c *course) layOutPages() {
 	for _, e := range c.editions {
 		for _, d := range e.pages {
-			d.layOut()
+			if d.IsIncident() {
+				d.layOutIncident()
+			} else {
+				d.layOut()
+			}
 		}
 	}
 }
@@ -96,6 +103,8 @@ func (d *document) checkLinks() {
 		name, id, hasID := strings.Cut(link.text, "#")
 		if target := d.pages[name]; target == nil {
 			d.errs.Add(link.Pos, "link to unknown page %q", name)
+		} else if target.IsIncident() {
+			d.errs.Add(link.Pos, "a link to one incident hints at its cause: link to %q", onCallPage)
 		} else if _, ok := target.ids[id]; hasID && !ok {
 			d.errs.Add(link.Pos, "link to #%s: %s has no such id", id, target.file)
 		}

@@ -37,6 +37,11 @@ func (l *layout) record(name string, g *guide.Guide) string {
 		_ = json.Unmarshal(answer, &runs[i]) // the engine writes valid JSON
 	}
 	data, _ := json.Marshal(runs)
+	return l.addRuns(name, data)
+}
+
+// addRuns adds a file with the JSON of some recorded runs, and returns its URL.
+func (l *layout) addRuns(name string, data []byte) string {
 	file := l.assets.RunsDir + name + "." + l.Lang + "." + output.Hash(data) + ".json.gz"
 	l.runs[file] = archive.Gzip(data)
 	return l.Root + file

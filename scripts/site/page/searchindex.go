@@ -117,7 +117,24 @@ func (e *edition) searchEntries(other *edition) []SearchEntry {
 		}
 		all = append(all, e.pages[name].codeEntries()...)
 	}
-	return slices.Concat(all, names, e.exampleEntries(other))
+	return slices.Concat(all, names, e.exampleEntries(other), e.incidentEntries())
+}
+
+// incidentEntries returns each incident's title and alert. The rest would give its cause away.
+func (e *edition) incidentEntries() (all []SearchEntry) {
+	for _, name := range e.incidentPages() {
+		d := e.pages[name]
+		prose := d.incidentProse()
+		if prose == nil {
+			continue
+		}
+		entry := SearchEntry{Kind: "incident", Href: hrefOf(name), Title: d.Heading}
+		for _, paragraph := range prose.alert {
+			entry.Text += d.searchText(paragraph)
+		}
+		all = append(all, entry)
+	}
+	return all
 }
 
 // sectionEntries returns an entry for each heading that has prose under it.

@@ -17,6 +17,7 @@ type Sources struct {
 	presets   map[string]preset.Preset
 	scenarios map[string]string
 	guides    map[string]*guide.Guide
+	incidents []*playedIncident // in the order of their list
 	marks     map[string]Mark                   // of the scenarios that Kafka has confirmed
 	demosIn   map[string]map[string]*goldenDemo // by language and demo name
 	excerpts  map[string]excerpt.Excerpt
@@ -34,8 +35,10 @@ func Load(repo fs.FS) (*Sources, error) {
 		s.presets, s.scenarios = preset.Load(repo, c.errs)
 		c.loadMarks()
 		c.loadDemos()
+		c.loadIncidents()
 	}, func() {
 		s.guides = guide.Load(repo, s.presets, s.scenarios, c.errs)
+		c.playIncidents()
 		s.excerpts = excerpt.Find(repo, c.errs)
 		s.programs, s.languages = program.Load(repo, c.errs)
 	})

@@ -32,7 +32,7 @@ const (
 const minContents = 3
 
 // shortcuts are the pages with a link of their own in the header.
-var shortcuts = []string{"playground", "check", "questions"}
+var shortcuts = []string{"playground", onCallPage, "check", "questions"}
 
 func (c *course) renderFiles() map[string][]byte {
 	icon, err := fs.ReadFile(c.repo, templateDir+"/"+favicon)
@@ -43,8 +43,8 @@ func (c *course) renderFiles() map[string][]byte {
 	maps.Copy(files, c.runs)
 	var homes []*pageView
 	for i, e := range c.editions {
-		for index, name := range c.order {
-			v := e.view(index, c.editions[1-i])
+		for _, name := range c.pageNames() {
+			v := e.view(name, c.editions[1-i])
 			files[e.Dir+name+".html"] = []byte(e.execute("page.html", v))
 			if name == homePage {
 				homes = append(homes, v)
@@ -79,14 +79,19 @@ type pageView struct {
 	Shortcuts      []string // the pages that the header links to
 }
 
-func (e *edition) view(index int, other *edition) *pageView {
-	d := e.pages[e.order[index]]
+func (e *edition) view(name string, other *edition) *pageView {
+	d := e.pages[name]
 	v := &pageView{document: d, Assets: e.assets, Other: other, Path: e.Dir, Menu: e.menu()}
-	if index > 0 {
-		v.Previous, v.Path = e.pages[e.order[index-1]], e.Dir+d.Name+".html"
+	sequence := e.order
+	if d.IsIncident() {
+		sequence = append([]string{onCallPage}, e.incidentPages()...)
 	}
-	if index+1 < len(e.order) {
-		v.Next = e.pages[e.order[index+1]]
+	index := slices.Index(sequence, name)
+	if index > 0 {
+		v.Previous, v.Path = e.pages[sequence[index-1]], e.Dir+d.Name+".html"
+	}
+	if index+1 < len(sequence) {
+		v.Next = e.pages[sequence[index+1]]
 	}
 	if index > 0 && len(d.sections) >= minContents {
 		v.Contents = d.sections
@@ -101,7 +106,7 @@ func (e *edition) view(index int, other *edition) *pageView {
 
 // Pages returns all pages in reading order.
 func (v *pageView) Pages() (pages []*document) {
-	for _, name := range v.order {
+	for _, name := range v.pageNames() {
 		pages = append(pages, v.pages[name])
 	}
 	return pages
@@ -111,7 +116,9 @@ func (v *pageView) Pages() (pages []*document) {
 func (v *pageView) Home() bool { return v.Name == homePage }
 
 // InCourse reports whether the header reaches this page only through its menu.
-func (v *pageView) InCourse() bool { return !v.Home() && !slices.Contains(shortcuts, v.Name) }
+func (v *pageView) InCourse() bool {
+	return !v.Home() && !v.IsIncident() && !slices.Contains(shortcuts, v.Name)
+}
 
 // IsProse reports whether the page has no exhibits.
 func (v *pageView) IsProse() bool {

@@ -39,6 +39,9 @@ func (e *Errors) Add(pos Pos, format string, args ...any) {
 	e.list = append(e.list, problem{pos, fmt.Sprintf(format, args...)})
 }
 
+// Merge records the problems of other as well.
+func (e *Errors) Merge(other Errors) { e.list = append(e.list, other.list...) }
+
 // Err returns the problems, one on each line, or nil. They are sorted, and duplicates are dropped
 // because both languages may report the same one.
 func (e *Errors) Err() error {

@@ -70,19 +70,22 @@ export class Corpus {
     this.frequencies = new Map();
     /** @private @type {Map<Entry, Phrasing[]>} */
     this.phrasings = new Map();
-    for (const entry of entries) this.addHeadings(entry);
+    const incidents = entries.filter(({ kind }) => kind === "incident");
+    const answers = entries.filter(({ kind }) => kind !== "incident");
+    for (const entry of answers) this.addHeadings(entry);
 
     // The weights are fixed before the prose is added, because the shop's stories would make
-    // a word such as "order" look worthless.
+    // a word such as "order" look worthless. An incident's title is such a story too.
     /** @private @type {Map<string, number>} inverse document frequencies */
     this.weights = new Map();
     for (const [term, { size }] of this.frequencies) {
-      this.weights.set(term, Math.log(1 + entries.length / (size + RARITY_DAMPING)));
+      this.weights.set(term, Math.log(1 + answers.length / (size + RARITY_DAMPING)));
     }
     for (const { term } of common.flatMap((word) => analyzer.read(word))) {
       this.weights.set(term, COMMON_WEIGHT);
     }
 
+    for (const entry of incidents) this.addHeadings(entry);
     const averageLength = sum(entries, ({ text }) => text.length) / entries.length;
     for (const entry of entries) {
       const discount = 1 - LENGTH_DISCOUNT + LENGTH_DISCOUNT * entry.text.length / averageLength;

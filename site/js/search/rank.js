@@ -35,6 +35,7 @@ const KIND_WEIGHT = {
   setting: 0.65,
   error: 0.6,
   example: 0.6,
+  incident: 0.5,
   command: 0.35,
   option: 0.35,
   expectation: 0.3,

@@ -1,0 +1,122 @@
+package evidence
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+)
+
+// column is a field of a story's table, and the title that Kafka's tool has for it.
+type column struct{ field, title string }
+
+var (
+	stateColumns = []column{
+		{"group", "GROUP"},
+		{"coordinator", "COORDINATOR (ID)"},
+		{"state", "STATE"},
+		{"members", "#MEMBERS"},
+	}
+	offsetColumns = []column{
+		{"topic", "TOPIC"},
+		{"partition", "PARTITION"},
+		{"currentOffset", "CURRENT-OFFSET"},
+		{"logEndOffset", "LOG-END-OFFSET"},
+		{"lag", "LAG"},
+		{"clientId", "CLIENT-ID"},
+	}
+	topicColumns = []column{
+		{"topic", "Topic"},
+		{"replicationFactor", "ReplicationFactor"},
+		{"configs", "Configs"},
+	}
+	partitionColumns = []column{
+		{"topic", "Topic"},
+		{"partition", "Partition"},
+		{"leader", "Leader"},
+		{"replicas", "Replicas"},
+		{"isr", "Isr"},
+		{"elr", "Elr"},
+	}
+)
+
+// Groups returns the columns of `describe groups` that fit on paper.
+func (e *Evidence) Groups() string {
+	var blocks []string
+	for _, state := range e.table("groupStates") {
+		if notice, ok := state["notice"].(string); ok {
+			blocks = append(blocks, notice+"\n")
+		}
+		if state["available"] == true {
+			offsets := e.where("groupOffsets", "group", state["group"])
+			blocks = append(blocks, align(stateColumns, []row{state}), align(offsetColumns, offsets))
+		}
+	}
+	return strings.Join(blocks, "\n")
+}
+
+// Topics returns the columns of `describe topics` that fit on paper.
+func (e *Evidence) Topics() string {
+	topics := e.table("topicConfigs")
+	var partitions []row
+	for _, topic := range topics {
+		partitions = append(partitions, e.where("topicPartitions", "topic", topic["topic"])...)
+	}
+	return align(topicColumns, topics) + "\n" + align(partitionColumns, partitions)
+}
+
+func align(columns []column, rows []row) string {
+	titles := row{}
+	for _, c := range columns {
+		titles[c.field] = c.title
+	}
+	var text strings.Builder
+	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	for _, r := range slices.Concat([]row{titles}, rows) {
+		var cells []string
+		for _, c := range columns {
+			cell := "-"
+			if r[c.field] != nil {
+				cell = fmt.Sprint(r[c.field])
+			}
+			cells = append(cells, cell)
+		}
+		fmt.Fprintln(w, strings.Join(cells, "\t"))
+	}
+	_ = w.Flush() // a strings.Builder never fails
+	return text.String()
+}
+
+// Log is the log of one client.
+type Log struct {
+	Client string
+	Lines  []string
+}
+
+// Logs returns the logs that have any lines. The argument is the time of day at the start.
+func (e *Evidence) Logs(clock time.Time) (logs []Log) {
+	for _, key := range e.order {
+		if key.Table != "actors" {
+			continue
+		}
+		log := Log{Client: fmt.Sprint(e.rows[key]["name"])}
+		for _, line := range e.where("logLines", "actor", key.ID) {
+			log.Lines = append(log.Lines, e.formatLine(line, clock))
+		}
+		if len(log.Lines) > 0 {
+			logs = append(logs, log)
+		}
+	}
+	return logs
+}
+
+func (e *Evidence) formatLine(line row, clock time.Time) string {
+	timeMs, _ := line["timeMs"].(float64)
+	elapsed := time.Duration(int64(timeMs)-e.startMs) * time.Millisecond
+	text := fmt.Sprint(line["text"])
+	if name, ok := line["error"].(string); ok {
+		text = name + ": " + text
+	}
+	return fmt.Sprintf("%s %-5s %s", clock.Add(elapsed).Format(time.TimeOnly), line["level"], text)
+}

@@ -1,0 +1,108 @@
+package page
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"strings"
+	"sync"
+	"time"
+
+	"kaenlog/scripts/site/evidence"
+	"kaenlog/scripts/site/incident"
+	"kaenlog/scripts/site/source"
+)
+
+// playedIncident is an incident that the engine has checked and replayed.
+type playedIncident struct {
+	*incident.Incident
+	replays     map[string]*incidentReplay // by language
+	confirmedOn string                     // the version of Kafka, or "" without a current recording
+}
+
+// incidentReplay is an incident's run without any change, and its evidence at the alert.
+type incidentReplay struct {
+	runs           []byte // the JSON that the element plays until the engine has loaded
+	Charts         []evidence.Chart
+	Groups, Topics string
+	Logs           []evidence.Log
+}
+
+// recordedReplay is the part of the engine's answer that an incident draws.
+type recordedReplay struct {
+	recordedRun
+	Goal     json.RawMessage `json:"goal"`
+	Incident json.RawMessage `json:"incident"`
+}
+
+func (c *course) loadIncidents() {
+	for _, in := range incident.Load(c.repo, c.errs) {
+		played := &playedIncident{Incident: in, replays: map[string]*incidentReplay{}}
+		c.incidents = append(c.incidents, played)
+	}
+}
+
+// playIncidents checks and replays all incidents in parallel, since each needs many runs.
+func (c *course) playIncidents() {
+	errs := make([]source.Errors, len(c.incidents))
+	var all sync.WaitGroup
+	for i, in := range c.incidents {
+		all.Go(func() { in.play(c.repo, &errs[i]) })
+	}
+	all.Wait()
+	for _, some := range errs {
+		c.errs.Merge(some)
+	}
+}
+
+func (in *playedIncident) pos() source.Pos {
+	return source.Start(incident.Dir + "/" + in.Name + ".json")
+}
+
+func (in *playedIncident) play(repo fs.FS, errs *source.Errors) {
+	in.Check(errs)
+	if errs.Err() != nil {
+		return
+	}
+	for _, lang := range Languages() {
+		replay, err := in.replay(lang)
+		if err != nil {
+			errs.Add(in.pos(), "%v", err)
+		}
+		in.replays[lang] = replay
+	}
+}
+
+func (in *playedIncident) replay(lang string) (*incidentReplay, error) {
+	alert, err := time.ParseDuration(in.Alert)
+	if err != nil {
+		return nil, fmt.Errorf("invalid alert %q: use seconds, such as 90s", in.Alert)
+	}
+	clock, err := time.Parse("15:04", cmp.Or(in.Clock, "00:00"))
+	if err != nil {
+		return nil, fmt.Errorf("invalid clock %q: use HH:MM", in.Clock)
+	}
+	answer, err := in.Replay(lang)
+	if err != nil {
+		return nil, err
+	}
+	seen, err := evidence.AtAlert(answer, alert)
+	if err != nil {
+		return nil, err
+	}
+	replay := &incidentReplay{Groups: seen.Groups(), Topics: seen.Topics(), Logs: seen.Logs(clock)}
+	for _, name := range strings.Fields(in.Charts) {
+		chart, err := seen.Chart(name)
+		if err != nil {
+			return nil, err
+		}
+		replay.Charts = append(replay.Charts, chart)
+	}
+	var recorded recordedReplay
+	if err := json.Unmarshal(answer, &recorded); err != nil {
+		return nil, err
+	}
+	replay.runs, err = json.Marshal([]recordedReplay{recorded})
+	return replay, err
+}
