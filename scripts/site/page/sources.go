@@ -17,7 +17,7 @@ type Sources struct {
 	presets   map[string]preset.Preset
 	scenarios map[string]string
 	guides    map[string]*guide.Guide
-	incidents []*playedIncident // in the order of their list
+	incidents []*playedIncident                 // in the order of their list
 	marks     map[string]Mark                   // of the scenarios that Kafka has confirmed
 	demosIn   map[string]map[string]*goldenDemo // by language and demo name
 	excerpts  map[string]excerpt.Excerpt
