@@ -43,13 +43,16 @@ type Change struct {
 	Choices      []Choice
 }
 
-// Choice has neither Set nor Run if it is how things are.
+// Choice is one value of a Change.
 type Choice struct {
 	Name         string
 	Label, Aside Text
 	Cost         Text
 	Set, Run     Lines
 }
+
+// IsCurrent reports whether the choice leaves the script as it is.
+func (c Choice) IsCurrent() bool { return len(c.Set)+len(c.Run) == 0 }
 
 // Text is plain text in both languages. In JSON, a string stands for the same text in both.
 type Text struct{ EN, TH string }

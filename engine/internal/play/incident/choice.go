@@ -102,7 +102,7 @@ func withSettings(line syntax.Line, settings string) syntax.Line {
 		}
 	}
 	comment := line.Comment()
-	command := strings.TrimSuffix(strings.TrimSpace(line.Text), comment)
+	command := line.Text[:strings.LastIndex(line.Text, comment)]
 	command = strings.TrimRight(command, "# \t")
 	return syntax.Lines(command + " " + settings + " # " + comment)[0]
 }

@@ -114,9 +114,12 @@ func (r *Replay) tick(wait *syntax.Command) *Problem {
 	ms := min(leftMs, sampleMs-r.elapsedMs()%sampleMs)
 	part := syntax.Lines(control.Wait(ms))[0].Command
 	part.Line = wait.Line
-	if r.waitedMs == 0 || s.Options().Unwatched {
+	switch {
+	case r.waitedMs == 0 && ms == leftMs:
+		s.Tick(wait)
+	case r.waitedMs == 0 || s.Options().Unwatched: // which has no step to amend
 		s.Tick(part)
-	} else {
+	default:
 		s.Amend(wait, part)
 	}
 	if _, limit := s.RoomToRun(1); limit != "" {
