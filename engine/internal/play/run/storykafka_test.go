@@ -93,7 +93,8 @@ func anyKafkaLines(random *rand.Rand) []string {
 				"OffsetCommit,drop-response,once|JoinGroup,drop-request,once"),
 			pick("fsync|roll|retain|compact|compact --crash-after swap|tear 9|flip 70|lookup 0|fetch 0|" +
 				"fetch 0 --min-bytes 900 --max-wait 2s"),
-			"show " + pick("log|files|replicas|partitions|groups|consumers|producers|offsets"),
+			pick("show log|show files|show replicas|show partitions|show groups|show consumers|" +
+				"show producers|show offsets|describe groups|describe topics|logs k1|logs p"),
 		}
 		if lines = append(lines, choices[random.IntN(len(choices))]); random.IntN(2) == 0 {
 			lines = append(lines, "wait "+pick("1ms|7ms|300ms|2s|5s"))

@@ -98,6 +98,7 @@ func (s *Metrics) readGroups() {
 		s.add("processed", g.Name, s.processed[g.Name])
 		s.add("repeated", g.Name, g.Repeated)
 		s.add("rebalances", g.Name, s.rebalances[g.Name])
+		s.add("out-of-order", g.Name, int64(len(g.OutOfOrder)))
 	}
 	for _, p := range s.model.Partitions {
 		var lags []int64

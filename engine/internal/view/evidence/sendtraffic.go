@@ -109,11 +109,16 @@ func (p *producerLog) writeTraffic() {
 func (p *producerLog) keysText(counts map[keyRoute]int) string {
 	const few, top = 6, 3
 	var routes []*keyRoute
-	for route := range counts {
+	highest := 0
+	for route, count := range counts {
 		routes = append(routes, &route)
+		highest = max(highest, count)
 	}
+	// One record less than the highest count is a tie, so that an even load lists the same keys in
+	// each line.
+	rank := func(route *keyRoute) int { return min(counts[*route], highest-1) }
 	slices.SortFunc(routes, func(a, b *keyRoute) int {
-		byCount := counts[*b] - counts[*a]
+		byCount := rank(b) - rank(a)
 		return cmp.Or(byCount, compareNames(a.key, b.key), compareNames(a.partition, b.partition))
 	})
 	template := allKeys

@@ -1,0 +1,50 @@
+package run
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestMetricsShowAnOutageAndItsEnd(t *testing.T) {
+	const script = `config mode=kafka replicas=3 offsets.topic.replication.factor=3
+		consumer ann --group g --rate 0/s auto.offset.reset=earliest
+		load 2/s
+		wait 10s
+		kill B
+		wait 20s
+		restart B`
+	_, history := evidenceOf(storyOf(t, playWithEvidence(strings.Split(script, "\n"))))
+	for _, want := range []struct {
+		id            string
+		highest, last int64
+	}{
+		{"under-replicated/", 2, 0},
+		{"follower-lag/B", 40, 0},
+		{"follower-lag/A", 0, 0},
+		{"partition-lag/orders-0", 60, 60},
+		{"rebalances/g", 1, 1},
+	} {
+		values := history[want.id]
+		if slices.Max(values) != want.highest || values[len(values)-1] != want.last {
+			t.Errorf("got %v, want %+v", values, want)
+		}
+	}
+	if history.sum("partition-in/orders-0") != 60 {
+		t.Errorf("partition-in is %v, want 60 in all", history["partition-in/orders-0"])
+	}
+	if history["slowest-ack/"][15] < 4000 {
+		t.Errorf("slowest-ack is %v, and leaves out the waiting sends", history["slowest-ack/"])
+	}
+}
+
+func TestAStoryHasEvidenceOnlyOnRequest(t *testing.T) {
+	for _, hasEvidence := range []bool{false, true} {
+		s := Play([]byte("config mode=kafka"), Options{JSON: true, Story: true, Evidence: hasEvidence})
+		state, _ := evidenceOf(storyOf(t, s))
+		hasTopics := len(state["topicPartitions"]) > 0
+		if hasTopics != hasEvidence {
+			t.Errorf("with Evidence: %v, the topics are %v", hasEvidence, state["topicPartitions"])
+		}
+	}
+}

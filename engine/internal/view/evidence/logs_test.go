@@ -1,0 +1,200 @@
+package evidence_test
+
+import (
+	"strings"
+	"testing"
+	"unicode"
+
+	"kaenlog/engine/internal/play/run"
+	"kaenlog/engine/internal/view/evidence"
+)
+
+// outputCase is a script whose lines are separated by semicolons, and what its last line prints.
+type outputCase struct {
+	name, script string
+	want         []string // in this order, with each run of white space as one space
+	without      []string
+}
+
+func lastOutput(t *testing.T, script string, options run.Options) (output string) {
+	t.Helper()
+	s := run.New(options)
+	for line := range strings.SplitSeq(script, ";") {
+		text, err := s.RunLine(strings.TrimSpace(line))
+		if err != nil {
+			t.Fatalf("%s: %s", line, err.Message)
+		}
+		output = text
+	}
+	return output
+}
+
+func (c outputCase) check(t *testing.T) {
+	output := lastOutput(t, c.script, run.Options{})
+	rest := strings.Join(strings.Fields(output), " ")
+	for _, text := range c.without {
+		if strings.Contains(rest, text) {
+			t.Errorf("unexpected %q in\n%s", text, output)
+		}
+	}
+	for _, text := range c.want {
+		_, after, found := strings.Cut(rest, text)
+		if !found {
+			t.Fatalf("%q is missing or out of order in\n%s", text, output)
+		}
+		rest = after
+	}
+}
+
+const (
+	kafka  = "config mode=kafka auto.offset.reset=earliest"
+	hosted = kafka + " replicas=3 offsets.topic.replication.factor=1"
+)
+
+var logCases = []outputCase{
+	{
+		name: "a start lists the client's settings, and not the application's options",
+		script: kafka + ` session.timeout.ms=10s
+			; consumer ann --group g --commit after --instance i --fail-on bad max.poll.records=500
+			; logs ann`,
+		want: []string{"auto.offset.reset=earliest, enable.auto.commit=false, group.instance.id=i, " +
+			"max.poll.records=500, session.timeout.ms=10000."},
+		without: []string{"bad"},
+	},
+	{
+		name: "a slow poll ends in a failed commit",
+		script: kafka + `; load 30/s; wait 1s; load 0; wait 1s
+			; consumer ann --group g --rate 2/s --commit after max.poll.interval.ms=10000
+			; wait 25s; logs ann`,
+		want: []string{"poll() returned 30 records: orders-0 offsets 0..29", "WARN Leaving the group",
+			"30 records took 15 s", "ERROR CommitFailedException", "Lost the assignment", "0..29"},
+	},
+	{
+		name: "a killed consumer takes its unlogged work with it",
+		script: kafka + `; consumer ann --group g; send tea; wait 5s; kill ann; wait 20s
+			; consumer ann --group g; logs ann`,
+		want:    []string{"Reset to the earliest offset, 0. 25.000s INFO Consumer started"},
+		without: []string{"Processed", "Closed"},
+	},
+	{
+		name:   "a clean close is logged",
+		script: kafka + "; consumer ann --group g; send tea; wait 5s; leave ann; logs ann",
+		want:   []string{"Processed 1 record", "Committed: orders-0 at 1", "Revoked", "Closed"},
+	},
+	{
+		name: "a frozen consumer learns of its eviction only when it continues",
+		script: kafka + `; consumer ann --group g; send tea; wait 5s; freeze ann; wait 1m; thaw ann
+			; wait 1s; logs ann`,
+		want: []string{"offset, 0. 65.0", "UNKNOWN_MEMBER_ID"},
+	},
+	{
+		name: "a commit whose response is lost has failed for the consumer",
+		script: kafka + `; consumer ann --group g; send tea; fault OffsetCommit,drop-response
+			; wait 20s; logs ann`,
+		want:    []string{"WARN NETWORK_EXCEPTION: An auto-commit failed"},
+		without: []string{"Committed"},
+	},
+	{
+		name:   "the retries of a poison record are folded",
+		script: kafka + "; send tea bad; consumer ann --fail-on bad; wait 10s; logs ann",
+		want: []string{"ERROR RuntimeException: Could not process orders-0 offset 1", "Seeking back",
+			"10.000s ERROR", "attempt 10", "9 more times"},
+		without: []string{"attempt 2"},
+	},
+	{
+		name: "a coordinator is lost, missing and found again",
+		script: hosted + `; consumer ann --group g; wait 5s; kill C; wait 20s; restart C; wait 10s
+			; logs ann`,
+		want: []string{"INFO Lost the connection", "WARN Could not connect to the coordinator",
+			"INFO COORDINATOR_NOT_AVAILABLE", "coordinator is broker C"},
+		without: []string{"ERROR"},
+	},
+	{
+		name:   "a fatal exception closes the consumer",
+		script: kafka + "; consumer ann auto.offset.reset=none; wait 1s; logs ann",
+		want:   []string{"ERROR NoOffsetForPartitionException", "orders-0", "Closed"},
+	},
+	{
+		name: "a producer at a zombie sees only successes",
+		script: kafka + ` replicas=3; producer till acks=1; load 1/s; wait 5s; isolate A --controller
+			; wait 25s; logs till`,
+		want:    []string{"offsets 20..29 from A"},
+		without: []string{"WARN", "ERROR", "broker B"},
+	},
+	{
+		name: "a new leader acknowledges the zombie's offsets again",
+		script: kafka + ` replicas=3; producer till acks=1; load 1/s; wait 5s; isolate A --controller
+			; wait 25s; heal; wait 10s; logs till`,
+		want: []string{"20..29 from A", "is now broker B", "offsets 5..", "from B"},
+	},
+	{
+		name: "retries and failures are summed up",
+		script: kafka + ` replicas=2 min.insync.replicas=2; stop B; wait 1s
+			; producer till request.timeout.ms=1000 delivery.timeout.ms=2000; load 2/s; wait 9s
+			; logs till`,
+		want: []string{"WARN NOT_ENOUGH_REPLICAS: 1 attempt", "ERROR TimeoutException", "10.000s",
+			"attempts", "Sent 18 records", "Still waiting"},
+	},
+	{
+		name: "a producer learns of added partitions with its metadata",
+		script: kafka + `; producer till; send k1=a k1=b k1=c k2=d; wait 1s; topic orders partitions=3
+			; wait 5m; send k1=e; wait 10s; logs till`,
+		want: []string{"k1 ×3 → orders-0, k2 ×1", "300.0", "3 partitions instead of 1", "→ orders-2"},
+	},
+	{
+		name:    "acks=0 names no offset and no broker",
+		script:  kafka + "; producer till --acks 0; send tea; wait 10s; logs till",
+		want:    []string{"Settings: acks=0.", "1 record succeeded without an offset"},
+		without: []string{"from A"},
+	},
+	{
+		name:    "a killed producer logs nothing",
+		script:  kafka + "; producer till; send tea; kill till; wait 20s; producer till; logs till",
+		want:    []string{"all defaults. 20.000s INFO Producer started"},
+		without: []string{"Sent", "Closing"},
+	},
+}
+
+func TestAClientLogsWhatItKnows(t *testing.T) {
+	for _, c := range logCases {
+		t.Run(c.name, c.check)
+	}
+}
+
+func TestEachLogLineExistsInThai(t *testing.T) {
+	isThai := func(r rune) bool { return unicode.Is(unicode.Thai, r) }
+	for _, c := range logCases {
+		for line := range strings.Lines(lastOutput(t, c.script, run.Options{Thai: true})) {
+			if !strings.ContainsFunc(line, isThai) {
+				t.Errorf("%s: %s", c.name, line)
+			}
+		}
+	}
+}
+
+func TestALongLogKeepsItsNewestLines(t *testing.T) {
+	seeks := strings.Repeat("; seek 0", evidence.MaxTailLines)
+	output := lastOutput(t, kafka+"; consumer ann"+seeks+"; seek 7; logs ann", run.Options{})
+	lines := strings.Split(strings.TrimSpace(output), "\n")
+	if len(lines) != evidence.MaxTailLines+1 {
+		t.Errorf("got %d lines", len(lines))
+	}
+	first, last := lines[0], lines[len(lines)-1]
+	if !strings.Contains(first, "2 older lines") || !strings.Contains(last, "offset 7") {
+		t.Errorf("the log runs from %q to %q", first, last)
+	}
+}
+
+func TestLogsRefusesWhatHasNoLog(t *testing.T) {
+	for script, want := range map[string]string{
+		"logs ann":                           "needs Kafka mode",
+		kafka + "\nlogs ann":                 "no client has a log yet",
+		kafka + "\nlogs A":                   "A is a broker",
+		kafka + "\nconsumer ann\nlogs annie": "use one of ann",
+	} {
+		errs := run.Play([]byte(script), run.Options{}).Errors
+		if len(errs) != 1 || !strings.Contains(errs[0].Message, want) {
+			t.Errorf("%q: got %v, want %q", script, errs, want)
+		}
+	}
+}
