@@ -169,7 +169,7 @@ func TestHelpAndCompletionFollowTheMode(t *testing.T) {
 	for line, want := range map[string][2]string{
 		"res":                   {"resend restart", "reset restart"},
 		"reset g e":             {"earliest", "earliest"},
-		"lo":                    {"lookup", "load lookup"},
+		"lo":                    {"lookup", "load lookup logs"},
 		"restart co":            {"coordinator", "coordinator controller"},
 		"producer p lin":        {"", "linger.ms="},
 		"config mo":             {"mode=", "mode="},

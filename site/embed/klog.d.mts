@@ -651,6 +651,12 @@ export interface PlayStep {
   completed?: PlayRequest[];
   /** With more than one replica: the leader and the in-sync replicas of orders-0. */
   cluster?: { leader: string; leaderEpoch: number; isr: string[]; elr?: string[] };
+  /** What `describe groups` prints. */
+  groupStates?: StoryTables["groupStates"][]; groupOffsets?: StoryTables["groupOffsets"][];
+  /** What `describe topics` prints. */
+  topicConfigs?: StoryTables["topicConfigs"][]; topicPartitions?: StoryTables["topicPartitions"][];
+  /** What `logs` prints. */
+  logLines?: Omit<StoryTables["logLines"], "actor">[];
   /** In Kafka mode: what has changed, one for each such line of `text`. */
   news?: {
     kind: string; text: string; actor?: string; partitions: string[];

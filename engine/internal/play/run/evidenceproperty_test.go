@@ -53,7 +53,7 @@ func checkEvidence(t *testing.T, lines []string) error {
 	return cmp.Or(checkClaims(s, claimsOf(state, history)), checkLogs(s, state))
 }
 
-// playWithEvidence skips the lines that are impossible. It ends just when a period of the logs does.
+// playWithEvidence skips impossible lines. It ends just when a period of the logs does.
 func playWithEvidence(lines []string) *Session {
 	s := New(Options{JSON: true, Story: true, Evidence: true})
 	for _, line := range append(slices.Clip(lines), "load 0") {

@@ -137,5 +137,6 @@ func (n Names) choices(p *param, prefix string) (all []string) {
 
 // Names returns the names that a script has given so far to what a command starts, such as all its
 // producers for "producer". The groups are under "group", and there is "transactional id".
-// The brokers, the consumers and the producers are under "process", and the last two under "client".
+// The brokers, the consumers and the producers are under "process", and the last two under
+// "client".
 type Names func(command string) []string
