@@ -164,7 +164,7 @@ func TestTheSearchHasOnlyAnIncidentsTitleAndAlert(t *testing.T) {
 
 func TestAMistakeInAnIncidentIsReported(t *testing.T) {
 	for _, tc := range []struct{ file, old, new, want string }{
-		{lateFile, "handled-count=44", "handled-count=90", "solves"},
+		{lateFile, "handled-count=44", "handled-count=90", "no single choice meets the goal"},
 		{lateFile, `"lag"`, `"lags"`, `the run has no chart "lags"`},
 		{lateFile, "19:00", "7pm", `invalid clock "7pm"`},
 		{lateFile, `: "lesson"`, `: "lost"`, `link to unknown page "lost"`},

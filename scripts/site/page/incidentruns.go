@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"kaenlog/scripts/referee/lessons"
 	"kaenlog/scripts/site/evidence"
 	"kaenlog/scripts/site/incident"
 	"kaenlog/scripts/site/source"
@@ -71,6 +72,13 @@ func (in *playedIncident) play(repo fs.FS, errs *source.Errors) {
 			errs.Add(in.pos(), "%v", err)
 		}
 		in.replays[lang] = replay
+	}
+	confirmed, err := lessons.ConfirmedIncident(repo, in.Incident)
+	if err != nil {
+		errs.Add(in.pos(), "%v", err)
+	}
+	if confirmed != nil {
+		in.confirmedOn = confirmed.Version
 	}
 }
 

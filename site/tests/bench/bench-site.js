@@ -7,6 +7,7 @@ import { chromium } from "@playwright/test";
 import { chromium as settings } from "../../playwright.config.js";
 import { serve } from "../support/server.js";
 import { auditTimes } from "./audit.js";
+import { firstEvidence, incidentPages, replayTimes } from "./incidents.js";
 import { lessons, phoneHeights } from "./lengths.js";
 import { lateFrames, pressTimes } from "./motion.js";
 import { scrollTo, timeClick, withColdPage } from "./probes.js";
@@ -151,6 +152,39 @@ async function slider(mode, chapter, goal) {
   });
 }
 
+/** @returns {Promise<Row[]>} none for a site without incidents */
+async function incidentEvidence() {
+  const [first] = await incidentPages(site.url);
+  if (!first) return [];
+  const origin = await serve({ packed: false });
+  const proxy = await slowProxy(origin.url);
+  const rounds = await repeat(SLOW_ROUNDS, () => firstEvidence(browser, proxy.url + first));
+  proxy.close();
+  await origin.close();
+  return [
+    { what: "slow network: an incident shows its evidence", unit: "ms",
+      values: rounds.map(({ shows }) => shows) },
+    { what: "that wait, as a share of the wait for the engine", unit: "%", goal: 100,
+      values: rounds.map(({ shows, ready }) => 100 * shows / ready) },
+  ];
+}
+
+/** @returns {Promise<Row[]>} none for a site without incidents */
+async function incidentReplay() {
+  const replays = [];
+  for (const file of await incidentPages(site.url)) {
+    const times = await withColdPage(browser, `${site.url}en/${file}`, replayTimes);
+    replays.push(...times.map((ms) => ({ file, ms })));
+  }
+  if (replays.length === 0) return [];
+  const slowest = replays.reduce((a, b) => b.ms > a.ms ? b : a);
+  return [
+    { what: `the slowest replay of an incident (\`${slowest.file}\`)`, unit: "ms", goal: 3000,
+      values: [slowest.ms] },
+    { what: "the median replay", unit: "ms", values: replays.map(({ ms }) => ms) },
+  ];
+}
+
 /** @type {Record<string, () => Promise<Row[]>>} */
 const MEASUREMENTS = {
   weight,
@@ -165,6 +199,8 @@ const MEASUREMENTS = {
   earlyFaults: () => faults(1),
   lateFaults: () => faults(10),
   audit,
+  incidentEvidence,
+  incidentReplay,
   lessonHeight,
 };
 

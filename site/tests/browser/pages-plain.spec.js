@@ -49,12 +49,15 @@ function missing(goldenLines) {
       if (!goldenLines.includes(line)) faults.push(`no golden line: ${line}`);
     }
   }
-  // An exercise's hints and solution are read in .exercise-help, which repeats them.
-  const notHelp = ":not([slot=hint], [slot=explanation], :is([slot=hint], [slot=explanation]) *)";
+  // These slots are read in .exercise-help and .incident-plain, which repeat them.
+  const repeated = "[slot=hint], [slot=explanation], [slot=goal], [slot=change], [slot=onward]";
+  const notHelp = `:not(${repeated}, :is(${repeated}) *)`;
   for (const playground of all("klog-playground")) {
     want(all(`:is(p, pre)${notHelp}`, playground), 1, "a playground's fallback");
   }
-  want(all(".exercise-help details"), all("[slot=hint], [slot=explanation]").length, "the help");
+  const answers = all("[slot=hint], klog-playground:has([slot=explanation])");
+  want(all(".exercise-help details, .spoiler"), answers.length, "the help");
+  want(all(".incident-plain pre"), 3 * all("[slot=alert]").length, "an incident's evidence");
   for (const guide of all("ol.guide")) {
     want(all(".guide-label", guide), guide.children.length, "a guide's steps");
     if (getComputedStyle(guide).listStyleType !== "decimal") faults.push("steps without numbers");

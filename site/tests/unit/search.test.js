@@ -219,3 +219,20 @@ test("a swap of two letters is one mistake", () => {
   assert.deepEqual(["ofsfet", "ofset", "offsets", "onset"].map((w) => distance(w, "offset", 2)),
     [1, 1, 1, 2]);
 });
+
+for (const [lang, index] of Object.entries({ en, th })) {
+  test(`${lang}: an incident is found by its title`, () => {
+    const incidents = index.entries.filter(({ kind }) => kind === "incident");
+    assert.equal(incidents.length, 10);
+    for (const { title, href } of incidents) {
+      assert.ok(places(lang, title).includes(href.replace(".html", "")), title);
+    }
+  });
+
+  ciTest(`${lang}: no incident is among the first three results for a question`, () => {
+    const isIncident = (place) => place.startsWith("on-call-");
+    const displaced = Object.keys(queries[lang])
+      .filter((query) => places(lang, query).slice(0, 3).some(isIncident));
+    assert.deepEqual(displaced, []);
+  });
+}

@@ -1,0 +1,125 @@
+// On call in the course: the list, progress, the header, paper, and the offline copies.
+// incident.spec.js tests the element.
+
+import { expect } from "@playwright/test";
+
+import { test as fromDisk } from "../support/disk.js";
+import { saveData, test } from "../support/fixture.js";
+import { text } from "../support/messages.js";
+import { save, test as withSaving } from "../support/offline.js";
+import { exhaustiveIf } from "../support/tier.js";
+
+const FIRST = "en/on-call-charged-twice.html";
+
+const t = (key, values) => text("en", key, values);
+const cardsOf = (page, lang = "en") =>
+  page.getByRole("navigation", { name: text(lang, "page.on-call.list") }).getByRole("link");
+const lessonLink = (page) => page.getByRole("link", { name: /^Lesson:/ });
+
+/** Solves the first incident, whose page is open. */
+async function solve(page) {
+  await expect(page.getByRole("tabpanel")).toBeVisible();
+  await expect(lessonLink(page)).toHaveCount(0);
+  await page.getByRole("combobox", { name: "max.poll.records" }).selectOption({ label: "10" });
+  await page.getByRole("button", { name: t("incident.replay"), exact: true }).click();
+  await expect(lessonLink(page)).toBeVisible();
+}
+
+test("a solved incident is marked in both languages, and is no lesson", async ({ page, site }) => {
+  const openList = () => page.getByRole("banner").getByRole("link", { name: "On call" }).click();
+  await page.goto(`${site.url}en/on-call.html`);
+  await cardsOf(page).first().click();
+  await solve(page);
+  await page.goto(`${site.url}index.html`);
+  await expect(page.getByText(text("th", "route.done", { done: 0, all: 15 }))).toBeVisible();
+  await openList();
+  await expect(page.getByText(text("th", "on-call.done", { done: 1, all: 10 }))).toBeVisible();
+
+  await page.getByRole("link", { name: text("th", "page.otherLanguage") }).click();
+  await expect(cardsOf(page).nth(0)).toHaveAccessibleName(/ solved$/);
+  await expect(cardsOf(page).nth(1)).toHaveAccessibleName(/ min next$/);
+  await page.getByRole("button", { name: t("progress.clear") }).click();
+  await expect(cardsOf(page).nth(0)).toHaveAccessibleName(/ min next$/);
+  await cardsOf(page).first().click();
+  await expect(page.getByRole("tabpanel")).toBeVisible();
+  await expect(lessonLink(page)).toHaveCount(0);
+});
+
+for (const width of [1366, 390]) {
+  test(`at ${width} px nothing moves while an incident loads`, async ({ page, site }) => {
+    const places = async () => ({
+      title: await page.getByRole("heading", { level: 1 }).boundingBox(),
+      alert: await page.getByText(/paged/).filter({ visible: true }).boundingBox(),
+    });
+    let release;
+    const released = new Promise((resolve) => {
+      release = resolve;
+    });
+    await page.route(/\.wasm$/, () => {});
+    await page.route(/\/part-/, (route) => released.then(() => route.continue()));
+    await page.setViewportSize({ width, height: 768 });
+    await page.goto(site.url + FIRST, { waitUntil: "domcontentloaded" });
+    const before = await places();
+    await expect(page.getByRole("navigation", { name: t("page.pageNavigation") }))
+      .not.toBeInViewport();
+    release();
+    await expect(page.getByRole("tabpanel")).toBeVisible();
+    expect(await places()).toEqual(before);
+  });
+}
+
+test("paper has the evidence, and no hint or cause", async ({ page, site }) => {
+  await saveData(page);
+  await page.goto(site.url + FIRST);
+  const groups = page.getByRole("group", { name: t("page.on-call.groups") });
+  await expect(groups).toBeHidden();
+  await page.emulateMedia({ media: "print" });
+  await page.evaluate(() => window.dispatchEvent(new Event("beforeprint")));
+  await expect(groups).toContainText("billing");
+  await expect(page.locator(".spoiler:not([open])")).toHaveCount(3);
+  await expect(lessonLink(page)).toHaveCount(0);
+});
+
+test("the header fits at the narrowest width of each of its layouts", async ({ page, site }) => {
+  for (const path of ["on-call.html", "en/on-call.html"]) {
+    await page.goto(site.url + path);
+    for (const width of [320, 640, 752, 896, 1000, 1120]) {
+      await page.setViewportSize({ width, height: 640 });
+      const last = await page.getByRole("banner").getByRole("link").last().boundingBox();
+      expect(last.x + last.width, `${path} at ${width} px`).toBeLessThan(width);
+      const search = await page.getByRole("banner").locator("input").boundingBox();
+      expect(search.width, `${path} at ${width} px`).toBeGreaterThanOrEqual(width < 896 ? 44 : 180);
+    }
+  }
+});
+
+test("a chapter and the list download nothing of an incident", async ({ page, site }) => {
+  await page.route(/\.wasm$/, (route) => route.abort());
+  await page.goto(`${site.url}en/10-groups.html`, { waitUntil: "networkidle" });
+  for (const path of new Set(site.requests)) {
+    const response = await page.request.get(new URL(path, site.url).href);
+    expect(/charged-twice|billing2/.test(await response.text()), path).toBe(false);
+  }
+  await page.getByRole("main").getByRole("link", { name: "Go on call" }).click();
+  await expect(page.getByText(t("on-call.done", { done: 0, all: 10 }))).toBeVisible();
+  expect(site.requests.filter((path) => path.includes("on-call-"))).toEqual([]);
+});
+
+withSaving("an incident works in the saved course", exhaustiveIf(true),
+  async ({ page, server }) => {
+    await save(page, `${server.origin}/en/on-call.html`, "en");
+    await server.goDown();
+    await cardsOf(page).first().click();
+    await solve(page);
+  });
+
+for (const copy of ["the zip", "the single file"]) {
+  const isZip = copy === "the zip";
+  fromDisk(`an incident works in ${copy}`, exhaustiveIf(isZip), async ({ page, disk }) => {
+    await page.goto(isZip ? disk.urlOf(FIRST) : disk.singleURL(`#/${FIRST}`));
+    await solve(page);
+    await page.getByRole("link", { name: t("page.on-call.next-incident") }).click();
+    await expect(page.getByText(t("page.on-call.place", { number: 2, all: 10 }))).toBeVisible();
+    await expect(page.getByRole("tabpanel")).toBeVisible();
+  });
+}
