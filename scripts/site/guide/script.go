@@ -25,7 +25,9 @@ func (l line) name() string {
 }
 
 // isPassive reports whether the line only observes or comments.
-func (l line) isPassive() bool { return slices.Contains([]string{"", "expect", "show"}, l.name()) }
+func (l line) isPassive() bool {
+	return slices.Contains([]string{"", "expect", "show", "describe", "logs"}, l.name())
+}
 
 func (l line) equals(other line) bool {
 	return strings.TrimSpace(l.text) == strings.TrimSpace(other.text)
