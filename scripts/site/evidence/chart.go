@@ -31,6 +31,17 @@ type Chart struct {
 	Others        []string // of the other partitions, brokers or groups
 }
 
+// Unit returns what follows a value of the chart. It is "" for a count.
+func (c Chart) Unit() string {
+	switch {
+	case slices.Contains(rates, c.Name):
+		return "/s"
+	case c.Name == "slowest-ack":
+		return " ms"
+	}
+	return ""
+}
+
 // Chart draws one of the story's charts.
 func (e *Evidence) Chart(name string) (Chart, error) {
 	var lines [][]float64
