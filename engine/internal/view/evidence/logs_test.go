@@ -139,7 +139,20 @@ var logCases = []outputCase{
 		name: "a producer learns of added partitions with its metadata",
 		script: kafka + `; producer till; send k1=a k1=b k1=c k2=d; wait 1s; topic orders partitions=3
 			; wait 5m; send k1=e; wait 10s; logs till`,
-		want: []string{"k1 ×3 → orders-0, k2 ×1", "300.0", "3 partitions instead of 1", "→ orders-2"},
+		want: []string{"orders-0: k1 k2.", "300.0", "3 partitions instead of 1", "orders-2: k1."},
+	},
+	{
+		name: "keys are listed again only when one begins to dominate",
+		script: kafka + `; producer till; load 2/s --keys 2; wait 20s; load 2/s --keys 1; wait 20s
+			; logs till`,
+		want:    []string{"10.000s INFO Keys", "30.000s INFO Keys", "keyed records had the key k1"},
+		without: []string{"20.000s INFO Keys", "40.000s INFO Keys"},
+	},
+	{
+		name:    "many keys are listed in part, and once",
+		script:  kafka + "; producer till; load 3/s --keys 1000; wait 20s; logs till",
+		want:    []string{"k24. Not listed: 6 keys."},
+		without: []string{"20.000s INFO Keys"},
 	},
 	{
 		name:    "acks=0 names no offset and no broker",

@@ -10,6 +10,7 @@ import (
 type producerLog struct {
 	*logger
 	traffic sendTraffic
+	listed  listedKeys
 	waiting int // the records that have had no callback
 }
 
@@ -66,6 +67,7 @@ func (l *Logs) startProducer(e event.ProducerStarted) {
 		p.flush()
 		p.info(producerClosing, p.waiting)
 		clear(p.leaders)
+		p.listed = listedKeys{}
 	}
 	p.info(producerStarted, p.settingsText(e.Given))
 	if e.Settings.IdempotenceOffBy != "" {

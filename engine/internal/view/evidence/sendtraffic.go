@@ -1,26 +1,24 @@
 package evidence
 
 import (
-	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/view/model"
 )
 
 // sendTraffic is the routine work of a producer since its last line about that.
 type sendTraffic struct {
 	sent        int
-	keys        map[keyRoute]int // the number of records
 	acks        []*ackRange
 	unconfirmed int // the records that have succeeded without an offset, as with acks=0
-}
 
-// keyRoute is a key, and a partition to which it has gone.
-type keyRoute struct{ key, partition string }
+	// See keys.go.
+	keys       map[keyRoute]int // the number of records
+	keyed      int              // their sum
+	partitions int              // how many the producer knew of when it placed the last of them
+}
 
 // ackRange has the rising offsets that one broker has acknowledged in a partition.
 type ackRange struct {
@@ -32,17 +30,6 @@ type ackRange struct {
 func (p *producerLog) countSent(records int) {
 	p.traffic.sent += records
 	p.waiting += records
-	p.markDue()
-}
-
-func (p *producerLog) countKey(r *model.Record) {
-	if r.Key == nil {
-		return
-	}
-	if p.traffic.keys == nil {
-		p.traffic.keys = map[keyRoute]int{}
-	}
-	p.traffic.keys[keyRoute{string(r.Key), r.Partition.Name}]++
 	p.markDue()
 }
 
@@ -70,8 +57,6 @@ func (p *producerLog) countAck(first *model.Record, e event.Completed) {
 
 var (
 	sentRecords = message{"Sent {0:record}.", "ส่ง {0} record"}
-	allKeys     = message{"Keys: {0}.", "key: {0}"}
-	topKeys     = message{"Top keys: {0}.", "key ที่พบบ่อย: {0}"}
 	gotAcks     = message{"Acks: {0}.", "ได้ ack: {0}"}
 	ackedBy     = message{"{0} from {1} within {2}", "{0} จาก {1} ภายใน {2}"}
 	unconfirmed = message{
@@ -83,12 +68,12 @@ var (
 func (p *producerLog) writeTraffic() {
 	t := p.traffic
 	p.traffic = sendTraffic{}
+	if t.keyed > 0 {
+		p.writeKeys(t)
+	}
 	var parts []string
 	if t.sent > 0 {
 		parts = append(parts, p.say(sentRecords, t.sent))
-	}
-	if t.keys != nil {
-		parts = append(parts, p.keysText(t.keys))
 	}
 	if t.acks != nil {
 		parts = append(parts, p.acksText(t.acks))
@@ -103,35 +88,6 @@ func (p *producerLog) writeTraffic() {
 		parts = append(parts, p.say(stillWaiting, p.waiting))
 	}
 	p.writeSummary(parts)
-}
-
-// keysText lists all keys if they are few, and otherwise the commonest.
-func (p *producerLog) keysText(counts map[keyRoute]int) string {
-	const few, top = 6, 3
-	var routes []*keyRoute
-	highest := 0
-	for route, count := range counts {
-		routes = append(routes, &route)
-		highest = max(highest, count)
-	}
-	// One record less than the highest count is a tie, so that an even load lists the same keys in
-	// each line.
-	rank := func(route *keyRoute) int { return min(counts[*route], highest-1) }
-	slices.SortFunc(routes, func(a, b *keyRoute) int {
-		byCount := rank(b) - rank(a)
-		return cmp.Or(byCount, compareNames(a.key, b.key), compareNames(a.partition, b.partition))
-	})
-	template := allKeys
-	if len(routes) > few {
-		template = topKeys
-		routes = routes[:top]
-	}
-	var items []string
-	for _, route := range routes {
-		key := syntax.QuoteShort([]byte(route.key))
-		items = append(items, key+" ×"+strconv.Itoa(counts[*route])+" → "+route.partition)
-	}
-	return p.say(template, list(items))
 }
 
 func (p *producerLog) acksText(all []*ackRange) string {
