@@ -68,6 +68,7 @@ var describeCases = []outputCase{
 		name:   "the offsets topic without a leader",
 		script: hosted + "; kill C; wait 15s; describe topics",
 		want: []string{"Isr: A,B Elr:", "__consumer_offsets", "ReplicationFactor: 1",
+			"=compact,compression.type=producer,min.insync.replicas=1,segment.bytes=104857600",
 			"Leader: none Replicas: C Isr: Elr: C LastKnownElr: C"},
 	},
 	{

@@ -44,6 +44,7 @@ func DescribeTopics(m *model.Model) (all []Topic) {
 	log := &m.OffsetsLog
 	if log.Assignment != nil {
 		topic := newTopic(log.Topic, len(log.Assignment))
+		topic.Configs = offsetsConfigs(log.Topic)
 		row := newPartition(m.CoordinatorName(), log.Assignment, log.ISROrder, log.ELR, log.LastKnown)
 		topic.Partitions = []Partition{row}
 		all = append(all, topic)
@@ -75,6 +76,22 @@ func newTopic(t event.TopicCreated, replicationFactor int) Topic {
 		ReplicationFactor: replicationFactor,
 		Configs:           strings.Join(t.Settings.NonDefaultConfigs(t.Overrides), ","),
 	}
+}
+
+// offsetsConfigs lists the settings with which Kafka creates the offsets topic, in place of the
+// small size limits that only bound the simulator's memory.
+//
+// Source: GroupCoordinatorService.groupMetadataTopicConfigs, 4.1.0.
+func offsetsConfigs(t event.TopicCreated) string {
+	configs := []string{"compression.type=producer", "segment.bytes=104857600"}
+	for _, config := range t.Settings.NonDefaultConfigs(t.Overrides) {
+		name, _, _ := strings.Cut(config, "=")
+		if name != "segment.bytes" && name != "max.message.bytes" {
+			configs = append(configs, config)
+		}
+	}
+	slices.Sort(configs)
+	return strings.Join(configs, ",")
 }
 
 func newPartition(leader string, replicas, isr []replica.ID, elr, lastKnown replica.Set) Partition {
