@@ -22,7 +22,7 @@ var clusterChecks = []step{
 	{"java", "install a JDK and Maven if they are missing", (*session).installJava},
 	{"start", "download Kafka, start a cluster and test its faults", (*session).clusterStarts},
 	{"lessons", "the course's scenarios with replicas against a cluster", (*session).clusterLessons},
-	{"scenarios", "Kafka-mode scenarios against a cluster", (*session).clusterScenarios},
+	{"scenarios", "Kafka-mode scenarios and incidents on a cluster", (*session).clusterScenarios},
 }
 
 // oldestJava is the oldest release that a Kafka 4 broker runs on.
@@ -80,7 +80,7 @@ func (s *session) clusterLessons() error {
 	return s.withKafka("-run="+clusterTests, referee+"/lessons")
 }
 
-func (s *session) clusterScenarios() error { return s.withKafka("-timeout=40m", clusterSuite) }
+func (s *session) clusterScenarios() error { return s.withKafka("-timeout=60m", clusterSuite) }
 
 func (s *session) withKafka(flag string, packages ...string) error {
 	return s.show(command{env: []string{"REAL_KAFKA=1"},

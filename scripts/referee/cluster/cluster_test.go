@@ -106,13 +106,23 @@ func TestScriptsHoldOnKafkaAndOnOurEngine_CI(t *testing.T) {
 }
 
 func checkScript(t *testing.T, s script, kafka *servers) {
+	compareWithKafka(t, s, planThatHolds(t, s), kafka)
+}
+
+// planThatHolds returns a script's plan, and fails the test if our engine misses an expectation.
+func planThatHolds(t *testing.T, s script) *plan {
 	p, misses := prepare(t, s.text)
 	for _, miss := range misses {
 		t.Errorf("on our engine: %v", miss)
 	}
+	return p
+}
+
+func compareWithKafka(t *testing.T, s script, p *plan, kafka *servers) {
 	ask := func() recording.Facts { return playUntilItHolds(t, s.name, p, kafka) }
 	facts := referee.Answers(t, s.name, s.text, ask)
-	suite.Compare(t, s.name, facts, p.expected())
+	ours := append(p.expected(), ourDescriptions(t, p.steps)...)
+	suite.Compare(t, s.name, facts, ours)
 }
 
 // racyScripts expect Kafka's usual outcome. The values say what sometimes happens instead.
@@ -135,7 +145,7 @@ func playUntilItHolds(t *testing.T, name string, p *plan, kafka *servers) record
 }
 
 func TestEveryRecordingHasAScript(t *testing.T) {
-	scripts := readScripts(t)
+	scripts := append(readScripts(t), incidentScripts(t)...)
 	for _, pattern := range []string{"*.txt", "course/*.txt"} {
 		files, err := fs.Glob(os.DirFS("testdata"), pattern)
 		must(t, err)

@@ -16,7 +16,6 @@ type consumer struct {
 	positions              map[int32]int64 // of the partitions that it owned at its last poll
 	first                  map[int32]int64 // the first position that it had in each
 	inHand                 map[int64]bool  // polled and not yet processed, by timestamp
-	deadLetters            []int64         // their timestamps
 }
 
 // place is a record at an offset.
@@ -123,9 +122,10 @@ func (p *player) noteConsumer(e event) {
 	case "processed":
 		delete(c.inHand, e.Timestamp)
 		p.processed = append(p.processed, work{c, place{e.Timestamp, e.Offset}})
+		p.stamped(e.Timestamp).noteHandled(c.group, e.AtMs)
 	case "dead-letter":
 		delete(c.inHand, e.Timestamp)
-		c.deadLetters = append(c.deadLetters, e.Timestamp)
+		p.stamped(e.Timestamp).noteHandled(c.group, e.AtMs)
 	case "dropped":
 		delete(c.inHand, e.Timestamp)
 	case "positions":
@@ -186,20 +186,11 @@ func (p *player) repeated(s step) any {
 	return count
 }
 
-// handledBy returns the timestamps of the records that a group has processed or dead-lettered.
+// handledBy reports, by timestamp, whether a group has processed or dead-lettered each record.
 func (p *player) handledBy(group string) map[int64]bool {
 	handled := map[int64]bool{}
-	for _, w := range p.processed {
-		if w.by.group == group {
-			handled[w.timestamp] = true
-		}
-	}
-	for _, c := range p.consumers {
-		if c.group == group {
-			for _, timestamp := range c.deadLetters {
-				handled[timestamp] = true
-			}
-		}
+	for _, r := range p.records {
+		handled[r.Timestamp] = r.isHandledBy(group)
 	}
 	return handled
 }

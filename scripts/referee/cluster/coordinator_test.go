@@ -27,7 +27,12 @@ func (p *player) createOffsetsTopic() {
 	if p.plan.offsetsReplicas > p.plan.replicas {
 		return
 	}
-	settings := map[string]string{"cleanup.policy": "compact"}
+	// Source: GroupCoordinatorService.groupMetadataTopicConfigs, 4.1.0.
+	settings := map[string]string{
+		"cleanup.policy":   "compact",
+		"compression.type": "producer",
+		"segment.bytes":    "104857600",
+	}
 	replicas := []int32{outsideCoordinator}
 	if p.plan.hostsGroups() {
 		maps.Copy(settings, p.plan.topic)

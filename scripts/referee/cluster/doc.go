@@ -6,7 +6,8 @@
 //	9 expect leader=B = B
 //	9 expect slowest-ack=2s..5s = 2s..5s
 //
-// testdata/course has the same for the course's scenarios in Kafka mode.
+// testdata/course has the same for the course's scenarios in Kafka mode, and for its incidents.
+// For a describe command, a recording has each line that Kafka's tool printed, normalized.
 //
 // A value that meets its expectation is spelt as in the script, so that every run gives the same
 // recording. site/docs/real-kafka.md#the-cluster-suite says what a script may use.

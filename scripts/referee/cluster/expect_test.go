@@ -16,7 +16,7 @@ import (
 // hosted groups measure pauses, so they get little, unless a JVM's start has delayed them.
 func (p *player) grace() time.Duration {
 	switch {
-	case p.plan.onlyAsks:
+	case p.plan.onlyAsks, p.plan.inRealTime:
 		return 0
 	case p.plan.hostsGroups() && !p.hasRestarted:
 		return time.Second
@@ -55,6 +55,10 @@ var answers = map[string]answer{
 	"lag":       (*player).lag,
 	"members":   (*player).members,
 	"committed": (*player).committed,
+
+	"handled":      (*player).handled,
+	"out-of-order": (*player).outOfOrder,
+	"max-latency":  (*player).maxLatency,
 
 	"group-state": (*player).groupState,
 	"generation":  (*player).generation,

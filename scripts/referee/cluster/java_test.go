@@ -41,6 +41,7 @@ type poison struct {
 type event struct {
 	Kind, Client, Exception   string
 	Timestamp, Offset, TookMs int64
+	AtMs                      int64 // on the machine's clock
 	Partition                 int32
 	Generation                int64
 	Positions                 map[int32]int64
@@ -92,6 +93,7 @@ func (p *player) call(c command) {
 		case e.Kind == "callback" && !p.proxy.isAlive(e.Client): // a killed process has none
 		case e.Kind == "callback":
 			p.stamped(e.Timestamp).callback = &e
+			p.stamped(e.Timestamp).Partition = &e.Partition
 		default:
 			p.noteConsumer(e)
 		}

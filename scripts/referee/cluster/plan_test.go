@@ -45,6 +45,7 @@ var commands = map[string]struct {
 	"config":   {func(*player, step) {}, ""}, // the plan has it
 	"show":     {func(*player, step) {}, "--on --topic --partition"},
 	"topic":    {(*player).topic, ""},
+	"describe": {(*player).describe, ""},
 	"wait":     {(*player).wait, ""},
 	"expect":   {(*player).expect, "--on --from --group --topic --partition --any-order"},
 	"producer": {(*player).producer, "--acks --idempotent"},
@@ -80,6 +81,7 @@ type plan struct {
 	offsetsReplicas      int32 // 0 if the coordinator is outside the cluster
 	topics               []string
 	onlyAsks             bool // its expect lines are there to read values, and need not hold
+	inRealTime           bool // its clock never waits for Kafka, and its expect lines must hold at once
 }
 
 // newPlan returns an error for each thing in a script that Kafka cannot play.
@@ -163,6 +165,7 @@ func (p *plan) configure(setting string) bool {
 		return p.replicas <= brokerCount
 	case name == offsetsReplication:
 		p.offsetsReplicas = int32(number(value))
+	case setting == "offsets.retention.minutes=10080": // Kafka's default needs no other cluster.
 	case name == "offsets.retention.minutes":
 		p.cluster.Settings[name] = value
 		p.cluster.Settings["offsets.retention.check.interval.ms"] = "1000"

@@ -175,8 +175,9 @@ type player struct {
 	java   *javaClients
 	tools  *realkafka.Tools // nil until a step needs them
 	proxy  *proxy
-	suffix string // sets its topics, groups and clients apart from other scripts'
-	nowMs  int64  // the script's clock, which stands still while Kafka needs extra time
+	suffix string    // sets its topics, groups and clients apart from other scripts'
+	nowMs  int64     // the script's clock
+	zero   time.Time // the real time from which nowMs counts
 	facts  recording.Facts
 
 	nodes        [realkafka.Controller + 1]node
@@ -227,18 +228,22 @@ func (p *player) selected(s step) []*partition {
 	return p.partitions
 }
 
-// wait lets real time pass, and then as much more as JVMs need to stop and start.
+// wait lets real time pass, and then as much more as JVMs need to stop and start. The script's
+// clock stands still meanwhile, and during other steps. In real time, it catches up instead.
 func (p *player) wait(s step) {
-	start, fromMs := time.Now(), p.nowMs
+	fromMs := p.nowMs
+	if fromMs == 0 || !p.plan.inRealTime {
+		p.zero = time.Now().Add(-time.Duration(fromMs) * time.Millisecond)
+	}
 	for p.nowMs < s.NowMs {
 		p.nowMs++
-		time.Sleep(time.Until(start.Add(time.Duration(p.nowMs-fromMs) * time.Millisecond)))
+		time.Sleep(time.Until(p.zero.Add(time.Duration(p.nowMs) * time.Millisecond)))
 		p.sendLoads()
 		if p.plan.cutsPower && p.nowMs%writebackCheckMs == 0 {
 			p.writeBack()
 		}
 	}
-	if p.plan.onlyAsks { // its consumers would work on in the extra time
+	if p.plan.onlyAsks || p.plan.inRealTime { // its consumers would work on in the extra time
 		return
 	}
 	started := p.awaitNodes()

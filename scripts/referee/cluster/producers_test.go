@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
 
@@ -14,13 +15,17 @@ import (
 // retry's copy from a second send of the same value without adding a header.
 type record struct {
 	Topic     string `json:"topic"`
-	Partition *int32 `json:"partition"`
+	Partition *int32 `json:"partition"` // nil until the script or the callback names it
 	Timestamp int64  `json:"timestamp"`
 	Key       []byte `json:"key"`
 	Value     []byte `json:"value"`
 
 	from     string
 	callback *event // nil while it waits
+
+	// These times are on the machine's clock.
+	sentMs    int64
+	handledMs map[string]int64 // when each group first processed or dead-lettered it
 }
 
 func (r *record) acknowledged() bool { return r.callback != nil && r.callback.Exception == "" }
@@ -64,8 +69,15 @@ func (p *player) sender(s step) string {
 }
 
 func (p *player) newRecord(from, topic string, key, value []byte) *record {
-	r := &record{Topic: topic, Key: key, Value: value, from: from,
-		Timestamp: p.firstStamp + int64(len(p.records))}
+	r := &record{
+		Topic:     topic,
+		Timestamp: p.firstStamp + int64(len(p.records)),
+		Key:       key,
+		Value:     value,
+		from:      from,
+		sentMs:    time.Now().UnixMilli(),
+		handledMs: map[string]int64{},
+	}
 	p.records = append(p.records, r)
 	return r
 }
@@ -94,6 +106,7 @@ func (p *player) send(s step) {
 // load follows the script's clock, so it sends the same records as in our engine.
 type load struct {
 	from, topic   string
+	keyCount      int // 0 for one key per partition
 	keys          []string
 	startMs, sent int64
 	perSecond     float64
@@ -108,8 +121,7 @@ func (p *player) load(s step) {
 			(old.topic == l.topic || stops && !s.has("--topic"))
 	})
 	if !stops {
-		partitions := len(p.partitionsOf(l.topic))
-		l.keys = spreadKeys(cmp.Or(int(number(s.options["--keys"])), partitions), partitions)
+		l.keyCount = int(number(s.options["--keys"]))
 		p.loads = append(p.loads, l)
 	}
 }
@@ -131,6 +143,11 @@ func spreadKeys(count, partitions int) []string {
 
 func (p *player) sendLoads() {
 	for _, l := range p.loads {
+		partitions := len(p.partitionsOf(l.topic))
+		keyCount := cmp.Or(l.keyCount, partitions)
+		if keyCount != len(l.keys) {
+			l.keys = spreadKeys(keyCount, partitions)
+		}
 		for ; l.startMs+int64(float64(l.sent)*1000/l.perSecond) < p.nowMs; l.sent++ {
 			p.loaded++
 			key, value := l.keys[int(l.sent)%len(l.keys)], fmt.Sprint("n", p.loaded)
@@ -169,10 +186,11 @@ func (p *player) fates(partitions []*partition) map[*record]fate {
 	return fates
 }
 
-// covers reports whether an expect line is about a record, which has a callback.
+// covers reports whether an expect line is about a record.
 func (p *player) covers(s step, r *record) bool {
 	return slices.ContainsFunc(p.selected(s), func(of *partition) bool {
-		return of.topic == r.Topic && (!s.has("--partition") || of.index == r.callback.Partition)
+		isInPartition := r.Partition != nil && *r.Partition == of.index
+		return of.topic == r.Topic && (!s.has("--partition") || isInPartition)
 	})
 }
 

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -12,12 +11,25 @@ import (
 // toolClientPrefix begins the client id of Kafka's command-line tools.
 const toolClientPrefix = "adminclient-"
 
+// runTool runs one of Kafka's command-line tools against the cluster.
+func (p *player) runTool(name string, args ...string) realkafka.ToolResult {
+	if p.tools == nil {
+		tools, err := realkafka.StartTools(p.t.TempDir())
+		must(p.t, err)
+		p.t.Cleanup(tools.Close)
+		p.tools = tools
+	}
+	args = append([]string{"--bootstrap-server", p.bootstrapServers()}, args...)
+	result, err := p.tools.Run(name, "", args...)
+	must(p.t, err)
+	return result
+}
+
 // reset runs kafka-consumer-groups, while the script's clock stands still. The tool also ends with
 // status 0 when it refuses a group that has members.
 func (p *player) reset(s step) {
 	group := s.subject() + p.suffix
-	args := []string{"--bootstrap-server", p.bootstrapServers(), "--group", group}
-	args = append(args, "--reset-offsets", "--execute")
+	args := []string{"--group", group, "--reset-offsets", "--execute"}
 	switch target := s.args[1]; target {
 	case "earliest", "latest":
 		args = append(args, "--to-"+target)
@@ -31,14 +43,7 @@ func (p *player) reset(s step) {
 		args = append(args, "--topic", topic)
 	}
 
-	if p.tools == nil {
-		tools, err := realkafka.StartTools(p.t.TempDir())
-		must(p.t, err)
-		p.t.Cleanup(tools.Close)
-		p.tools = tools
-	}
-	result, err := p.tools.Run("kafka-consumer-groups", "", args...)
-	must(p.t, err)
+	result := p.runTool("kafka-consumer-groups", args...)
 	switch {
 	case strings.Contains(result.Stdout, "is inactive"):
 		p.adminResult = kerr.NonEmptyGroup.Message
@@ -50,12 +55,8 @@ func (p *player) reset(s step) {
 }
 
 // topicsToReset returns the topic that a step names, or else those that the group has read.
-func (p *player) topicsToReset(s step, group string) (topics []string) {
-	for _, c := range p.consumers {
-		if c.group == group && !slices.Contains(topics, c.topic) {
-			topics = append(topics, c.topic)
-		}
-	}
+func (p *player) topicsToReset(s step, group string) []string {
+	topics := p.topicsReadBy(group)
 	if s.has("--topic") || topics == nil {
 		return []string{p.topicOf(s)}
 	}

@@ -32,7 +32,15 @@ public final class Clients {
 
     /** A record is known by its timestamp. Positions are by partition, and -1 if unknown. */
     public record Event(String kind, String client, long timestamp, int partition, long offset,
-        long tookMs, String exception, Map<Integer, Long> positions, int generation) { }
+        long tookMs, String exception, Map<Integer, Long> positions, int generation, long atMs) {
+
+        /** Creates an event that happens now. */
+        Event(String kind, String client, long timestamp, int partition, long offset,
+            long tookMs, String exception, Map<Integer, Long> positions, int generation) {
+            this(kind, client, timestamp, partition, offset, tookMs, exception, positions,
+                generation, System.currentTimeMillis());
+        }
+    }
 
     static final LinkedBlockingQueue<Event> EVENTS = new LinkedBlockingQueue<>();
     private static final Map<String, Sender> SENDERS = new HashMap<>();

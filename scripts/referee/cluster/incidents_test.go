@@ -1,0 +1,64 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"os"
+	"slices"
+	"sync"
+	"testing"
+
+	"kaenlog/scripts/referee/lessons"
+	"kaenlog/scripts/site/incident"
+	"kaenlog/scripts/site/source"
+)
+
+// incidentClusters exceeds parallelClusters, because incidents are long and have little traffic.
+const incidentClusters = 7
+
+// incidentScripts returns the symptom and the fix of each of the course's incidents.
+func incidentScripts(t *testing.T) (scripts []script) {
+	var errs source.Errors
+	incidents := incident.Load(os.DirFS("../../.."), &errs)
+	must(t, errs.Err())
+	for _, in := range incidents {
+		both, err := lessons.IncidentScripts(in)
+		must(t, err)
+		for _, s := range both {
+			scripts = append(scripts, script{name: "course/" + s.Name, text: s.Text})
+		}
+	}
+	return scripts
+}
+
+// Each set of broker settings has its share of the clusters, so that none starts while others play.
+func TestIncidentsHoldOnKafkaAndOnOurEngine_CI(t *testing.T) {
+	scripts := incidentScripts(t)
+	bySettings := map[string][]script{}
+	lengthMs := map[script]int64{}
+	for _, s := range scripts {
+		p, err := planOf(s.text)
+		if err != nil {
+			t.Fatalf("%s: %v", s.name, err)
+		}
+		settings := fmt.Sprint(p.cluster)
+		bySettings[settings] = append(bySettings[settings], s)
+		lengthMs[s] = p.steps[len(p.steps)-1].NowMs
+	}
+	longestFirst := func(a, b script) int { return cmp.Compare(lengthMs[b], lengthMs[a]) }
+	var pools sync.WaitGroup
+	for _, queue := range bySettings {
+		slices.SortStableFunc(queue, longestFirst)
+		share := float64(len(queue)) / float64(len(scripts))
+		clusters := max(1, int(math.Round(share*incidentClusters)))
+		pools.Go(func() { runOnClusters(t, clusters, queue, checkInRealTime) })
+	}
+	pools.Wait()
+}
+
+func checkInRealTime(t *testing.T, s script, kafka *servers) {
+	p := planThatHolds(t, s)
+	p.inRealTime = true
+	compareWithKafka(t, s, p, kafka)
+}
