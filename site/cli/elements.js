@@ -7,6 +7,7 @@ import { callCheck, callDemo, callOutline, callPlay } from "../runtime/calls.js"
 import { isKlogError, klogError } from "../runtime/error.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { translator } from "../ui/i18n.js";
+import { incidentMistake, readIncident } from "../ui/incident/markup.js";
 import { textOf } from "../ui/playground/lesson.js";
 import { sliderMistake } from "../ui/playground/slider-markup.js";
 import { sourceOf } from "../ui/playground/source.js";
@@ -15,7 +16,8 @@ import { exerciseWarnings } from "./exercise.js";
 import { fileAt, isOutside, readBytes } from "./files.js";
 import { guessErrors } from "./guesses.js";
 import { descendants } from "./html.js";
-import { GLOBAL, markupErrors, markupWarnings } from "./markup.js";
+import { checkIncident } from "./incident.js";
+import { GLOBAL, hasIncidentParts, markupErrors, markupWarnings } from "./markup.js";
 import { lineAt } from "./page.js";
 import { Places } from "./places.js";
 import { checkScript, differenceOf, hasExpect, reportKafkaNotes, suggestion } from "./scripts.js";
@@ -30,6 +32,7 @@ import { checkSteps } from "./steps.js";
 /** The attributes that decide what a lesson plays. */
 const PLAYED = /^(script|src|preset|setup|goal|solution|commands|expected|data-run|data-expect)$/;
 const PLAYED_BY_SLIDER = /^data-(script|values?)$/;
+const READ_BY_INCIDENT = /^data-(set|at|clock|charts)$/;
 const REMOTE = /^\s*(\w+:|\/\/)/;
 /** The engine's problems with an exercise that is too easy, but works. */
 const TOO_EASY = /^the goal (is met by|passes once)/;
@@ -57,8 +60,10 @@ export async function checkElement(context, page, element) {
   }
 
   const isDemo = element.tag === "klog-demo";
-  report.checked[isDemo ? "demo" : "playground"]++;
-  const unsound = guessErrors(element);
+  const isIncident = hasIncidentParts(element);
+  const playgroundKind = isIncident ? "incident" : "playground";
+  report.checked[isDemo ? "demo" : playgroundKind]++;
+  const unsound = isIncident ? [] : guessErrors(element);
   const mistake = sliderMistake(t, element);
   if (mistake) {
     const { places, start } = /** @type {Node} */ (mistake.node);
@@ -94,7 +99,8 @@ function noFile(name, url, { base }) {
  */
 function hasComputedPart(node) {
   if (typeof node === "string") return false;
-  const isWords = [...WORDS, "question", "choice", "note"].includes(node.props.slot ?? "") &&
+  const wordSlots = [...WORDS, "question", "choice", "note", "cost"];
+  const isWords = wordSlots.includes(node.props.slot ?? "") &&
     !descendants(node).some(({ props }) => props.slot);
   return !isWords && (node.isComputed || node.children.some(hasComputedPart));
 }
@@ -115,7 +121,9 @@ export function whyUnknown(element) {
       const name = key.replace(/^(v-bind)?:/, "");
       if (name === "poster" || name === "present") continue;
       const isOfSlider = ["slider", "note"].includes(node.props.slot ?? "");
-      const isPlayed = PLAYED.test(name) || isOfSlider && PLAYED_BY_SLIDER.test(name);
+      const isOfIncident = ["alert", "choice"].includes(node.props.slot ?? "");
+      const isPlayed = PLAYED.test(name) || isOfSlider && PLAYED_BY_SLIDER.test(name) ||
+        isOfIncident && READ_BY_INCIDENT.test(name);
       if (!isPlayed && (node !== element || GLOBAL.test(name))) continue;
       if (name !== key || node.templated.includes(key)) return `a template computes ${name}`;
       if (/^(src|expected)$/.test(name) && node === element && REMOTE.test(value)) {
@@ -152,7 +160,6 @@ async function checkDemo({ engine }, { props }) {
  * @param {Node} element
  */
 async function checkPlayground(context, page, element) {
-  const { engine, report } = context;
   const { props } = element;
   await checkText(context, page, element);
   /** @type {Record<string, string>} by attribute */
@@ -164,9 +171,29 @@ async function checkPlayground(context, page, element) {
     if (file) return Promise.resolve(readBytes(files[name] = file));
     return Promise.reject(klogError("usage", noFile(name, url, context.site), {}, name));
   });
-  const { setup, script, start, goal, solution, commands, steps, expected } = source;
-  if (setup && files.src) context.parts.add(resolve(files.src));
+  if (source.setup && files.src) context.parts.add(resolve(files.src));
   const places = new Places(page, element, source, files.src);
+  const mistake = incidentMistake(t, element, source);
+  if (mistake) {
+    const node = /** @type {Node} */ (mistake.node);
+    context.report.error(places.inAttribute(node, mistake.attribute, "", 1), mistake.message);
+    return;
+  }
+  const incident = readIncident(element);
+  if (incident) await checkIncident(context, incident, places);
+  else await checkLesson(context, places, files.expected);
+}
+
+/**
+ * Checks a playground that is not an incident.
+ * @param {Context} context
+ * @param {Places} places
+ * @param {string | undefined} expectedFile
+ */
+async function checkLesson(context, places, expectedFile) {
+  const { engine, report } = context;
+  const { page, source, element, element: { props } } = places;
+  const { setup, script, start, goal, solution, commands, steps, expected } = source;
   const outline = await callOutline(engine, script);
   for (const { part, text, message } of exerciseWarnings(element, source, outline)) {
     report.warn(places.of(part, text, 1), message);
@@ -188,7 +215,7 @@ async function checkPlayground(context, page, element) {
     }
     const [found] = differences;
     if (found && !differences.includes(null)) {
-      report.error(files.expected ? { file: files.expected, line: found.line }
+      report.error(expectedFile ? { file: expectedFile, line: found.line }
         : places.of("expected", new TextDecoder().decode(expected), found.line), found.message);
     } else if (!goal && steps.length === 0) {
       const run = await callPlay(engine, script);

@@ -15,6 +15,8 @@ const OF_STEP = ["data-run", "data-expect", "data-key-event", "data-open"];
 const OF_CHOICE = ["data-expect", "data-on"];
 const OF_SLIDER = ["data-values", "data-value", "data-unit", "data-script", ...OF_STEP];
 const OF_NOTE = ["data-values", "data-expect"];
+const OF_ALERT = ["data-at", "data-clock", "data-charts"];
+const OF_EDIT = ["data-set", "data-run"];
 /** The slots of which the element reads only the first. */
 const SINGLE = ["setup", "goal", "solution", "expected"];
 /** What generators and test tools add to any element. */
@@ -30,6 +32,13 @@ let declarations;
  * @param {string} tag
  */
 export const isUnknownTag = (tag) => /^klog(?!-playground$|-demo$)[\w-]+$/.test(tag);
+
+/**
+ * Reports whether an element is meant as an incident, even if it is an incomplete one.
+ * @param {Node} element
+ */
+export const hasIncidentParts = (element) =>
+  descendants(element).some(({ props }) => props.slot === "alert" || props.slot === "change");
 
 /** @type {(node: Node) => Pitfall} */
 export const unknownTag = ({ tag, start }) =>
@@ -63,6 +72,7 @@ export function markupErrors(element) {
       add(start, `the element already has its ${name}, and ignores this one: merge them`);
     }
   }
+  const isIncident = hasIncidentParts(element);
   const hasSlider = descendants(element).some(({ props }) => props.slot === "slider");
   for (const { props, places, start } of [element, ...descendants(element)]) {
     const { slot } = props;
@@ -70,6 +80,9 @@ export function markupErrors(element) {
       add(start, `unknown slot "${slot}": use ${slots.join(", ") || "none"}`);
     } else if (slot === "note" && !hasSlider) {
       add(start, 'slot="note" works only inside a slot="slider"');
+    } else if (isIncident) {
+      const name = slot !== "choice" && OF_EDIT.find((each) => each in props);
+      if (name) add(places[name] ?? start, `${name} works only on a child with slot="choice"`);
     } else if (slot !== "step" && slot !== "slider") {
       const takesExpect = slot === "choice" || slot === "note";
       const name = OF_STEP.find((each) =>
@@ -100,7 +113,8 @@ function wantedOf(name, type, value) {
  * @returns {Pitfall[]}
  */
 export const markupWarnings = (element) => [...ignoredBy(element, "step", OF_STEP),
-  ...ignoredBy(element, "choice", OF_CHOICE), ...ignoredBy(element, "slider", OF_SLIDER),
+  ...ignoredBy(element, "choice", hasIncidentParts(element) ? OF_EDIT : OF_CHOICE),
+  ...ignoredBy(element, "alert", OF_ALERT), ...ignoredBy(element, "slider", OF_SLIDER),
   ...ignoredBy(element, "note", OF_NOTE), ...forgottenSlots(element), ...unusedTimeline(element)];
 
 /** @type {(element: Node) => Pitfall[]} */
@@ -131,5 +145,7 @@ const ignoredBy = (element, slot, known) => descendants(element)
   .filter(({ props }) => props.slot === slot).flatMap(({ places }) => Object.entries(places))
   .filter(([name]) => name.startsWith("data-") ? !known.includes(name) && !OF_TOOLS.test(name)
     : !GLOBAL.test(name) || known.includes(`data-${name}`))
-  .map(([name, offset]) =>
-    ({ offset, message: `a ${slot} ignores "${name}": use ${known.join(", ")}` }));
+  .map(([name, offset]) => {
+    const article = slot === "alert" ? "an" : "a";
+    return { offset, message: `${article} ${slot} ignores "${name}": use ${known.join(", ")}` };
+  });

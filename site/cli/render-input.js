@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 
 import { translator } from "../ui/i18n.js";
+import { incidentMistake, readIncident } from "../ui/incident/markup.js";
 import { sourceOf } from "../ui/playground/source.js";
 import { whyUnknown } from "./elements.js";
 import { CHECKED, decodeText, fileAt, readBytes, reasonOf } from "./files.js";
@@ -22,6 +23,7 @@ import { Places } from "./places.js";
  * @property {Lang} lang
  * @property {(line: number) => Place} placeOf a line of the script
  * @property {Source} [lesson]
+ * @property {ReturnType<typeof readIncident>} [incident]
  */
 
 /** A wrong command line. */
@@ -69,8 +71,11 @@ async function readPage(file, id) {
   }).catch((error) => {
     throw new Error(`${name}: ${error.message}`, { cause: error });
   });
+  const mistake = incidentMistake(translator("en"), element, lesson);
+  if (mistake) throw new Error(`${name}: ${mistake.message}`);
   const places = new Places({ file, text, lang }, element, lesson, files.src);
   return { name, lesson, script: lesson.script, placeOf: (line) => places.inScript(line),
+    incident: readIncident(element),
     lang: /^th\b/i.test(element.props.lang ?? lang ?? "") ? "th" : "en" };
 }
 

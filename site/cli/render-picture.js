@@ -37,7 +37,7 @@ export function pictureOf(recording, shot, tokens) {
   const { view, lang, start, from, to, key, icons = {} } = shot;
   useEstimate(estimateWidth);
   const t = translator(lang);
-  const theme = { lang, font: FONT, colourOf: lightColours(tokens) };
+  const theme = themeOf(lang, tokens);
   if (view === "cluster") return clusterFile(t, recording, shot, theme);
   const stage = new Stage(t, () => {});
   stage.load(recording, { icons });
@@ -55,6 +55,12 @@ export function pictureOf(recording, shot, tokens) {
     limits: { first: playhead.positionOf(start), last: playhead.count } };
   return (view === "stage" ? stageFile : timelineFile)(scene, theme);
 }
+
+/**
+ * @param {Lang} lang
+ * @param {string} tokens the text of tokens.css
+ */
+export const themeOf = (lang, tokens) => ({ lang, font: FONT, colourOf: lightColours(tokens) });
 
 /**
  * The first colour in a token's declaration is that of the light theme.

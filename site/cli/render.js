@@ -8,8 +8,9 @@ import tokens from "../ui/css/tokens.css";
 import { loadAll } from "../ui/lazy.js";
 import { Recording } from "../ui/player/recording.js";
 import { boundsOf, commandsIn } from "../ui/playground/steps.js";
+import { incidentFile } from "./render-incident.js";
 import { UsageError, readInput } from "./render-input.js";
-import { pictureOf } from "./render-picture.js";
+import { pictureOf, themeOf } from "./render-picture.js";
 
 /** @import { PlayStep } from "../embed/klog.mjs" */
 /** @import { Caller } from "../runtime/calls.js" */
@@ -19,6 +20,7 @@ const USAGE = "usage: kaen-log render FILE [--step N] [--view stage|timeline] [-
 const HELP = `${USAGE}
 Writes a picture to standard output, as SVG. FILE is a script, - for standard input, or a
 Markdown or HTML page with a <klog-playground>. PAGE#ID or PAGE#2 chooses one of several.
+An incident is drawn at its alert, with only what an operator could see.
 
   --step N               draw the state after N commands, or after N of a lesson's guided
                          steps. 0 is the start, after a lesson's setup. By default the end
@@ -86,8 +88,18 @@ function readCommand(words) {
  * @param {NonNullable<ReturnType<typeof readCommand>>} command
  */
 async function draw(engine, command) {
-  const { name, script, lesson, placeOf, lang: own } = await readInput(command.path);
+  const { name, script, lesson, incident, placeOf, lang: own } = await readInput(command.path);
   const { lang = own } = command;
+  if (lesson && incident) {
+    const { step = "0", view = "cluster" } = command;
+    if (step !== "0" || view !== "cluster") {
+      throw new UsageError("an incident is drawn as its cluster at the alert: " +
+        "leave out --step and --view");
+    }
+    const file = await incidentFile(engine, { name, incident, lesson }, themeOf(lang, tokens));
+    process.stdout.write(file);
+    return 0;
+  }
   const { exit, errors, steps, story } = await callPlay(engine, script, { story: true, lang });
   // A lesson with an expected output may show a failure on purpose.
   if (!story || exit === 2 || exit === 1 && !lesson?.expected) {

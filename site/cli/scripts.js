@@ -81,12 +81,16 @@ export function differenceOf(want, got) {
 }
 
 /**
- * Returns advice for a line that would parse as an expectation, or "".
+ * Returns advice for a line that would parse as an expectation in either mode, or "".
  * @type {(engine: Context["engine"], text: string, line: number) => Promise<string>}
  */
 export async function suggestion(engine, text, line) {
   const fixed = `expect ${text.split("\n")[line - 1]?.trim() ?? ""}`;
-  return (await callPlay(engine, fixed)).exit === 2 ? "" : `not a command: write \`${fixed}\``;
+  for (const script of [fixed, `config mode=kafka\n${fixed}`]) {
+    const { exit } = await callPlay(engine, script);
+    if (exit !== 2) return `not a command: write \`${fixed}\``;
+  }
+  return "";
 }
 
 /**

@@ -13,8 +13,9 @@ import { rendersMarkdown } from "./pitfalls.js";
 /** @import { Node } from "./html.js" */
 /** @import { Places } from "./places.js" */
 
-const SCRIPTS = ["script", "setup", "goal", "solution", "data-script", "data-run", "data-expect"];
-export const WORDS = ["task", "step", "slider", "hint", "explanation"];
+const SCRIPTS = ["script", "setup", "goal", "solution", "data-script", "data-run", "data-expect",
+  "data-set"];
+export const WORDS = ["task", "step", "slider", "hint", "explanation", "alert", "change"];
 const MARKS = /(?<![\w*])\*\*[^\s*](?:[^*]*[^\s*])?\*\*(?![\w*])|`[^\s`](?:[^`]*[^\s`])?`/g;
 
 /** @type {(context: Context, page: Page, element: Node) => Promise<void>} */
@@ -23,7 +24,10 @@ export async function checkText({ engine, report }, page, element) {
   const at = (/** @type {number} */ offset) => ({ file, line: lineAt(text, offset) });
   for (const node of [element, ...descendants(element)]) {
     for (const name of SCRIPTS) {
-      if (!await hasEscapedBreak(engine, node.props[name] ?? "")) continue;
+      const lines = node.props[name] ?? "";
+      const isEdit = node.props.slot === "choice" && lines.trimStart().startsWith("@");
+      const hasSlip = isEdit ? /\\n\s*@/.test(lines) : await hasEscapedBreak(engine, lines);
+      if (!hasSlip) continue;
       report.warn(at(node.places[name] ?? node.start), `\\n in ${name} does not start a new ` +
         `line: write ${format.hasExpressions ? `${name}={"...\\n..."}` : "&#10;"}`);
     }

@@ -1,0 +1,71 @@
+// Checks an incident. The element's own code reads it, and the engine judges it.
+
+import { callPlayground } from "../runtime/calls.js";
+import { checkRequest, labelText } from "../ui/incident/markup.js";
+import { suggestion } from "./scripts.js";
+import { checkIcons } from "./slips.js";
+
+/** @import { IncidentSource } from "../ui/incident/markup.js" */
+/** @import { Context } from "./check.js" */
+/** @import { Node } from "./html.js" */
+/** @import { Places } from "./places.js" */
+
+/**
+ * @typedef {object} Problem
+ * @property {"script" | "goal" | "alert" | "change"} part
+ * @property {number} line
+ * @property {number} change its index, or -1
+ * @property {number} choice its index, or -1
+ * @property {string} message
+ */
+/** @typedef {{ problems: Problem[], solutions: [change: number, choice: number][] }} Verdict */
+
+/**
+ * Reports an incident's problems, and notes each choice that solves it.
+ * @type {(context: Context, incident: IncidentSource, places: Places) => Promise<void>}
+ */
+export async function checkIncident(context, incident, places) {
+  const { engine, report } = context;
+  const { script, goal } = places.source;
+  const alert = /** @type {Node} */ (incident.alert);
+  await checkIcons(context, places.source, places);
+
+  /** @type {unknown} */
+  const answer = await callPlayground(engine, script, checkRequest(incident, goal), {});
+  const { problems, solutions } = /** @type {Verdict} */ (answer);
+  for (const { part, line, change, choice, message } of problems) {
+    const chosen = findChoice(incident, places, change, choice);
+    if (chosen) {
+      report.error(chosen.place, `${chosen.name}: ${message}`);
+    } else if (part === "script") {
+      report.error(places.inScript(Math.max(line, 1)), message);
+    } else if (part === "goal") {
+      const advice = await suggestion(engine, goal, line);
+      report.error(places.of("goal", goal, line), advice || message);
+    } else {
+      report.error(places.inAttribute(alert, "data-at", "", 1), message);
+    }
+  }
+  for (const [change, choice] of solutions) {
+    const chosen = findChoice(incident, places, change, choice);
+    if (chosen) report.note(chosen.place, `${chosen.name} solves the incident`);
+  }
+}
+
+/**
+ * Returns a choice's name and the place of its edit, or null if the indexes name none.
+ * @param {IncidentSource} incident
+ * @param {Places} places
+ * @param {number} changeIndex
+ * @param {number} choiceIndex
+ */
+function findChoice({ changes }, places, changeIndex, choiceIndex) {
+  const change = changes[changeIndex];
+  const choice = change?.choices[choiceIndex];
+  if (!change || !choice) return null;
+  const node = /** @type {Node} */ (choice.node);
+  return {
+    name: `"${labelText(change.label)}: ${labelText(choice.label)}"`,
+    place: places.inAttribute(node, choice.set ? "data-set" : "data-run", "", 1),
+  };
+}
