@@ -9,18 +9,21 @@
  * @property {string} [onTimeline] the name of the same chart on the player's timeline
  */
 
+/** Over this time, a record every second, every two or every three averages to a flat line. */
+const SMOOTHING_MS = 6000;
+
 /** @type {Record<string, Chart>} in their default order */
 export const CHARTS = {
   "lag": { kind: "level", least: 30, onTimeline: "lag" },
   "partition-lag": { kind: "level", least: 20, isSplit: true },
-  "acknowledged": { kind: "rate", least: 5, windowMs: 5000, onTimeline: "acknowledged" },
-  "processed": { kind: "rate", least: 5, windowMs: 5000 },
+  "acknowledged": { kind: "rate", least: 5, windowMs: SMOOTHING_MS, onTimeline: "acknowledged" },
+  "processed": { kind: "rate", least: 5, windowMs: SMOOTHING_MS },
   "slowest-ack": { kind: "duration", least: 250, onTimeline: "slowest" },
   "under-replicated": { kind: "level", least: 3 },
   "failed": { kind: "total", least: 5 },
   "rebalances": { kind: "total", least: 5 },
   "repeated": { kind: "total", least: 5 },
-  "partition-in": { kind: "rate", least: 2, windowMs: 10_000, isSplit: true },
+  "partition-in": { kind: "rate", least: 2, windowMs: 2 * SMOOTHING_MS, isSplit: true },
   "follower-lag": { kind: "level", least: 10, isSplit: true },
   "missing": { kind: "total", least: 5 },
   "out-of-order": { kind: "total", least: 5 },

@@ -20,8 +20,8 @@ import { valueText } from "./readings.js";
 
 /** The height of a strip, and the room above its scale. */
 const STRIPS = {
-  wide: { height: 80, headroom: 22 },
-  narrow: { height: 62, headroom: 17 },
+  wide: { height: 78, headroom: 22 },
+  narrow: { height: 58, headroom: 17 },
   split: { height: 24, headroom: 3 },
 };
 
@@ -80,10 +80,12 @@ function plotView(context, chart, { own, before }) {
     ? t("evidence.peak", { value: peak, time: timeText(own.peak.elapsedMs, clockMs) })
     : t(own ? "evidence.flat" : "evidence.no-data");
   const description = [summary, comparison].filter(Boolean).join("; ");
+  const [area, outline] = own ? areaView(corners(own).map(pointOf), base) : [];
   return h("svg", { width, height, "role": "img", "aria-label": description },
     line([[axis.left, base], [axis.right, base]], "hair", 1),
-    own && areaView(corners(own).map(pointOf), base),
+    area,
     before && line(corners(before).map(pointOf), "line", 1.5, DASHED),
+    outline,
     alertX && line([[alertX, headroom], [alertX, base]], "differs", 1, DOTTED),
     comparison && label(comparison, axis.right, headroom - 10, { anchor: "end", colour: "soft" }),
     showsPeak && peakView(peak, pointOf(own.peak), axis));

@@ -72,13 +72,13 @@ const barsView = (bars, colour) => path(bars.filter((bar) => bar.h > 0).map(({ x
   `M${point(x, y)}l${point(w, 0)} ${point(0, h)} ${point(-w, 0)}z`).join(""), colour);
 
 /**
- * Draws a line, and fills the area under it.
+ * Returns the filled area under a line, and then the line.
  * @param {Point[]} points
  * @param {number} bottom
  */
 export function areaView(points, bottom) {
   const [first] = points;
-  if (!first) return null;
+  if (!first) return [];
   const outline = `M${points.map(([x, y]) => point(x, y)).join("L")}`;
   return [path(`${outline}V${bottom}H${first[0].toFixed(1)}z`, "indigo-bg"),
     path(outline, "none", "indigo", { "stroke-width": 2, "stroke-linejoin": "round" })];
