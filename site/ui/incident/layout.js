@@ -110,7 +110,7 @@ export class IncidentLayout {
 
   /** @private A verdict shows only while its changes are the selected ones. */
   statusView() {
-    const { t, attempt, lastReplay, context: { controller, hint } } = this.incident;
+    const { t, attempt, original, lastReplay, context: { controller, hint } } = this.incident;
     if (attempt.chosen.length > 0) this.lacksChange = false;
     if (this.lacksChange) {
       return statusLine({ state: "own", status: t("incident.unchanged"), alert: controller.alert });
@@ -118,7 +118,11 @@ export class IncidentLayout {
     const isVerdict = controller.state === "own" || controller.state === "solved";
     const isCurrent = lastReplay !== null && attempt.hasChosen(lastReplay.chosen);
     const idle = hint() || t("incident.how");
-    if (!isVerdict || isCurrent) return statusLine(controller, idle);
+    // The engine may load while the reader studies the recorded run, and nobody waits for it.
+    const isPreloading = controller.state === "loading" && original !== null
+      && !this.isWaiting && attempt.fix.length === 0;
+    const isRelevant = isVerdict ? isCurrent : !isPreloading;
+    if (isRelevant) return statusLine(controller, idle);
     return statusLine({ state: "idle", status: "", alert: controller.alert }, idle);
   }
 

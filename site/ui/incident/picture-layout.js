@@ -1,7 +1,7 @@
 // Where everything stands in an incident's picture. It has no controls, and is low enough to share
 // a laptop's window with the evidence.
 
-import { MAX_FULL_ROWS, THIN } from "../cluster/overview/layout.js";
+import { MAX_FULL_ROWS, THIN, memberColumns } from "../cluster/overview/layout.js";
 import { around, clamp, middleOf, rightOf } from "../stage/geometry.js";
 import { measure } from "../stage/text.js";
 
@@ -13,8 +13,11 @@ const MARGIN = 12;
 const GAP = 6;
 /** The heights of the controller with its wires, of a broker's header, and of a group's. */
 const CONTROLLER_HEIGHT = 44;
-const BROKER_HEAD = 40;
+const BROKER_HEAD = 44;
 const GROUP_HEAD = 30;
+/** With more lines of members than this, they may have to do without their glyphs. */
+const MAX_FULL_MEMBERS = 3;
+const MEMBER_HEIGHT = 50;
 const LEGEND_HEIGHT = 20;
 /** The partitions share this height. With more than MAX_FULL_ROWS, their tiles have no words. */
 const ROWS_HEIGHT = 147;
@@ -51,16 +54,15 @@ function columnsOf(cast, width) {
  * Places the groups one under another.
  * @param {Cast} cast
  * @param {Box} room which they share, and exceed if they must
- * @param {boolean} isWide
  */
-function placeGroups({ groups }, room, isWide) {
+function placeGroups({ groups }, room) {
   /** @type {Map<string, GroupSeat>} */
   const seats = new Map();
   const share = (room.h + GAP) / groups.size - GAP;
   let { y } = room;
   for (const [name, { length }] of groups) {
-    const lines = isWide ? length : Math.ceil(length / 2);
-    const lineHeight = isWide || lines > 3 ? THIN : 48;
+    const lines = Math.ceil(length / memberColumns(room.w - 20, length));
+    const lineHeight = lines * groups.size > MAX_FULL_MEMBERS ? THIN : MEMBER_HEIGHT;
     const height = Math.max(share, GROUP_HEAD + lines * lineHeight + GAP);
     const box = { ...room, y, h: height };
     const list = { x: box.x + 10, y: y + GROUP_HEAD, w: box.w - 20, h: height - GROUP_HEAD - GAP };
@@ -117,7 +119,7 @@ export function arrangeForOperator(cast, needs, width) {
   const card = {
     y: top + CONTROLLER_HEIGHT,
     w: pitch - gap,
-    h: BROKER_HEAD + partitions.length * rowHeight + 1,
+    h: BROKER_HEAD + partitions.length * rowHeight + 4,
   };
   const grid = {
     x,
@@ -127,10 +129,10 @@ export function arrangeForOperator(cast, needs, width) {
   };
   const controller = around([x + (tag + gap + grid.w) / 2, top + 14], 128, 28);
   const legend = { ...grid, y: card.y + card.h + 2, h: LEGEND_HEIGHT };
-  const belowCards = card.y + card.h + (isThin ? LEGEND_HEIGHT + 2 : MARGIN);
+  const belowCards = card.y + card.h + (isThin ? LEGEND_HEIGHT + 2 : MARGIN + GAP);
   const groupRoom = isWide ? { ...card, x: width - MARGIN - GROUP_WIDTH, w: GROUP_WIDTH }
     : { x: MARGIN, y: belowCards, w: grid.w, h: 0 };
-  const groups = placeGroups(cast, groupRoom, isWide);
+  const groups = placeGroups(cast, groupRoom);
   const producersHeight = isWide ? sources.length * PRODUCER_HEIGHT + MARGIN : 0;
   const height = Math.max(belowCards, groups.bottom + MARGIN, producersHeight);
   const producers = isWide ? producersBeside(cast, grid, height)

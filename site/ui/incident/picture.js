@@ -6,7 +6,7 @@ import { assignmentsView, groupView } from "../cluster/overview/clients.js";
 import { Overview } from "../cluster/overview/overview.js";
 import { h } from "../dom.js";
 import { curve, detour, middleOf, rightOf } from "../stage/geometry.js";
-import { glyph, label, line, rect } from "../stage/shapes.js";
+import { arrow, glyph, label, line, rect } from "../stage/shapes.js";
 import { arrangeForOperator } from "./picture-layout.js";
 
 /** @import { ProducerSeat } from "../cluster/overview/layout.js" */
@@ -34,6 +34,16 @@ function producerView({ t, cast, icons, state, layout: { isWide }, rows }, id, {
     glyph(cast.iconOf(id, icons), box.x + box.w / 2, y, box.w * 0.64, "indigo"),
     label(cast.fit(actor.name, head.w, 15), x, head.y + 9, { ...style, size: 15, weight: 700 }),
     label(note, x, head.y + 26, { ...style, colour: actor.up ? "soft" : "cut" }));
+}
+
+/**
+ * A narrow picture has no room for a wire to each consumer, so one arrow leads to the groups.
+ * @param {Scene} scene
+ */
+function readingArrow({ layout: { isWide, grid, tag, groups } }) {
+  const [group] = groups.values();
+  const x = grid.x + tag / 2;
+  return !isWide && group && arrow([[x, grid.y + grid.h], [x, group.box.y - 1]], "indigo");
 }
 
 export class OperatorOverview extends Overview {
@@ -66,6 +76,7 @@ export class OperatorOverview extends Overview {
     return h("g", null,
       [...producers].map(([id, seat]) => producerView(scene, id, seat)),
       assignmentsView(scene),
+      readingArrow(scene),
       brokersView(scene),
       rowsView(scene, this),
       [...groups.values()].map((seat) => groupView(scene, seat)));

@@ -80,13 +80,17 @@ export function brokerView(scene, id, card) {
   const statusForms = brokerWords(scene, id);
   const hasSmallGlyph = trouble !== "" && !isRoomy && card.w >= WORD_FROM;
   const statusX = hasSmallGlyph ? left + 17 : left;
+  // An incident's headers have no buttons, which leaves room for a glyph before the name.
+  const hasNameGlyph = scene.hidesCauses && !trouble && !isRoomy && card.w >= WORD_FROM;
+  const nameX = hasNameGlyph ? left + 20 : left;
   const namesNumbers = isRoomy && !isLesson && !isFolded && !trouble;
   return h("g", { "data-actor": id, "data-trouble": trouble },
     rect(card, 10, isDown ? "floor" : "sheet", trouble ? colour : "hair", isDown ? DASHED : {}),
     isRoomy && glyph(GLYPHS[trouble], left - 17, middle, 24, colour),
+    hasNameGlyph && glyph("broker", left + 8, nameY, 17, colour),
     hasSmallGlyph && glyph(GLYPHS[trouble], left + 7, secondY, 14, colour),
-    label([t("cluster.overview.broker", { name }), name], left, nameY,
-      { size: isRoomy ? 15 : 13, weight: 700, anchor: "start", max: nameRight - left }),
+    label([t("cluster.overview.broker", { name }), name], nameX, nameY,
+      { size: isRoomy ? 15 : 13, weight: 700, anchor: "start", max: nameRight - nameX }),
     trouble && label(statusForms, statusX, secondY,
       { colour, weight: 700, anchor: "start", max: right - statusX }),
     namesNumbers && label([t("cluster.overview.end"), t("cluster.overview.end.short"), ""],

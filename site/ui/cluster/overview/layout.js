@@ -267,13 +267,23 @@ export function rowsOf({ grid, tag, isThin, rowGap }, partitions, enlarged) {
 }
 
 /**
+ * Returns how many members stand side by side in a group's list.
+ * @param {number} width of the list
+ * @param {number} count of members
+ */
+export function memberColumns(width, count) {
+  if (width < TWO_COLUMNS || count < 2) return 1;
+  return count === 3 && width > 330 ? 3 : 2;
+}
+
+/**
  * Shares a group's list between its present members. If not all fit, `more` is the last place.
  * @param {Box} list
  * @param {string[]} members
  */
 export function seatsIn(list, members) {
   const { length } = members;
-  const columns = list.w < TWO_COLUMNS || length < 2 ? 1 : length === 3 && list.w > 330 ? 3 : 2;
+  const columns = memberColumns(list.w, length);
   const lines = Math.min(Math.ceil(length / columns), Math.floor(list.h / THIN + 0.01));
   const [w, h] = [(list.w + 16) / columns, Math.min(list.h / lines, 64)];
   const boxOf = (/** @type {number} */ i) =>
