@@ -165,6 +165,20 @@ test("the course's incident plays before the engine has loaded", async ({ page, 
   expect(await violations(page)).toEqual([]);
 });
 
+test("after a reload, the course replays the saved fix and says so", async ({ page, site }) => {
+  await page.goto(site.url + COURSE_PAGE);
+  const play = playgroundOf(page.locator("klog-playground"));
+  await replayWith(play, "max.poll.records", "10");
+  await expectSolved(play);
+
+  await page.route(/\.wasm$/, async (route) => {
+    await expect(page.getByText(play.t("incident.resuming"))).toBeVisible();
+    await route.continue();
+  });
+  await page.reload();
+  await expectSolved(play);
+});
+
 test("the iframe from Embed this reports its result to its page", async ({ page, site }) => {
   await page.goto(site.url + COURSE_PAGE);
   const play = playgroundOf(page.locator("klog-playground"));

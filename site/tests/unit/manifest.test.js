@@ -37,7 +37,10 @@ const typeNamed = (name) => checker.getDeclaredTypeOfSymbol(checker.tryGetMember
   name, checker.getSymbolAtLocation(program.getSourceFile(typesFile))));
 
 /** The sources that draw each element, beside the shared ones. */
-const VIEWS = { KlogDemo: ["ui/demo"], KlogPlayground: ["ui/playground", "ui/sweeps"] };
+const VIEWS = {
+  KlogDemo: ["ui/demo"],
+  KlogPlayground: ["ui/playground", "ui/incident", "ui/sweeps"],
+};
 const SHARED = ["embed/component.js", "embed/fallback.js", "ui/controls.js", "ui/export.js",
   "ui/player"];
 
@@ -93,8 +96,9 @@ for (const [prefix, views] of Object.entries(VIEWS)) {
     const parts = matches(source, /[{,]\s+part: "([\w-]+)"/g)
       .filter((name) => name !== "flags" || prefix === "KlogDemo");
     assert.deepEqual(namesOf(element.cssParts), parts);
-    assert.deepEqual(namesOf(element.slots),
-      ["", ...matches(source, /\b(?:slotted\((?:element, )?|lines\(|slot === )"(\w+)"/g)]);
+    const slotName =
+      /(?:slotted\((?:element, |parent, )?|lines\(|slot === |"slot", \{ name: )"(\w+)"/g;
+    assert.deepEqual(namesOf(element.slots), ["", ...matches(sourceOf(...views), slotName)]);
   });
 
   test(`${tag}: custom properties are those that the style sheets read`, () => {

@@ -167,7 +167,7 @@ export class Incident extends Playground {
    * @param {Choice[]} chosen
    * @param {Call} call
    */
-  async compute(chosen, { signal }) {
+  async compute(chosen, call) {
     const { t, script, source, context: { engine, controller, lang } } = this;
     const isOriginal = chosen.length === 0;
     const markup = /** @type {IncidentSource} */ (this.markup);
@@ -178,7 +178,7 @@ export class Incident extends Playground {
       controller.set("running", t(key, { percent }));
     };
     try {
-      const reply = await callReplay(engine, script, request, { signal, onPercent });
+      const reply = await callReplay(engine, script, request, { ...call, onPercent });
       if (!("refusal" in reply) && reply.incident) return reply;
       console.warn("kaen-log:", "refusal" in reply ? reply.refusal : reply.errors);
       const key = isOriginal ? "incident.cannot-open" : "incident.cannot-replay";

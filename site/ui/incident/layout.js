@@ -46,6 +46,7 @@ export class IncidentLayout {
           h("slot", { name: "heading" }),
           !debriefed && h("div", { class: "words incident-alert", part: "task" },
             asWritten(context, "alert", [markup.alert])),
+          this.resumingNote(),
           h("div", { class: lastReplay ? "card standing" : "standing" },
             lastReplay && resultView(incident, lastReplay),
             player.goals.view(),
@@ -53,10 +54,19 @@ export class IncidentLayout {
         h("div", { class: "incident-scene" },
           this.runSwitch(),
           h("div", { class: "card" },
-            h("div", { class: "player" }, player.surfaces.stage.view(), player.runBar.view())),
+            h("div", { class: "player" }, player.surfaces.stage.view(),
+              player.recording && player.runBar.view())),
           player.recording && h("div", { class: "card" }, player.evidence?.view())),
         h("div", { class: "incident-actions", key: showsDebrief },
           debriefed ? this.onwardView(debriefed) : this.actionsView())));
+  }
+
+  /** @private After a reload, the original shows until the engine has judged the saved fix. */
+  resumingNote() {
+    const { t, attempt, solvingReplay, context: { controller } } = this.incident;
+    const isDue = attempt.fix.length > 0 && !solvingReplay && !this.isWaiting;
+    return isDue && controller.isBusy
+      && h("p", { class: "resuming", role: "status" }, t("incident.resuming"));
   }
 
   /** @private Says why there is no picture yet. */

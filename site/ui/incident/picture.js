@@ -16,6 +16,13 @@ import { arrangeForOperator } from "./picture-layout.js";
 /** Only consumers write to these partitions. */
 const DEAD_LETTERS = /-dlt-\d+$/;
 
+/** An operator cannot tell why a replica has left the ISR, or why a process has ended. */
+const NEUTRAL_MESSAGES = new Map([
+  ["cluster.overview.role.behind", "incident.not-in-isr"],
+  ["cluster.overview.role.behind.short", "incident.not-in-isr.short"],
+  ["stage.status.down", "incident.not-running"],
+]);
+
 /** @type {(scene: Scene, id: string, seat: ProducerSeat) => Child} */
 function producerView({ t, cast, icons, state, layout: { isWide }, rows }, id, { box, head }) {
   const actor = state.actors.get(id);
@@ -33,7 +40,7 @@ function producerView({ t, cast, icons, state, layout: { isWide }, rows }, id, {
     rect(box, box.w / 2, "sheet", "hair"),
     glyph(cast.iconOf(id, icons), box.x + box.w / 2, y, box.w * 0.64, "indigo"),
     label(cast.fit(actor.name, head.w, 15), x, head.y + 9, { ...style, size: 15, weight: 700 }),
-    label(note, x, head.y + 26, { ...style, colour: actor.up ? "soft" : "cut" }));
+    label([note, ""], x, head.y + 26, { ...style, colour: "soft" }));
 }
 
 /**
@@ -51,6 +58,14 @@ export class OperatorOverview extends Overview {
   hidesCauses = true;
   /** @override */
   arrange = arrangeForOperator;
+
+  /**
+   * @param {import("../types.js").Translate} t
+   * @param {() => void} update schedules a redraw
+   */
+  constructor(t, update) {
+    super((key, values) => t(NEUTRAL_MESSAGES.get(key) ?? key, values), update);
+  }
 
   /**
    * @override

@@ -3,7 +3,7 @@
 import { callPlayground } from "../../runtime/calls.js";
 
 /** @import { IncidentRequest, PlaygroundAnswer, Refusal } from "../../runtime/internal.js" */
-/** @import { Context } from "../types.js" */
+/** @import { Call, Context } from "../types.js" */
 
 /**
  * The engine keeps one unfinished replay, so the incidents of a page must take turns.
@@ -15,15 +15,17 @@ let queue = Promise.resolve();
  * @param {Context["engine"]} engine
  * @param {string} script the author's
  * @param {IncidentRequest} request
- * @param {{ signal: AbortSignal, onPercent: (percent: number) => void }} options
+ * @param {Call & { onPercent: (percent: number) => void }} options
  * @returns {Promise<PlaygroundAnswer | Refusal>}
  */
-export function callReplay(engine, script, request, { signal, onPercent }) {
+export function callReplay(engine, script, request, { onPercent, ...call }) {
+  const { signal } = call;
+  delete call.onPhase; // The phases of each slice would take the place of the percentage.
   const finished = queue.then(async () => {
     signal.throwIfAborted();
     onPercent(0);
     for (;;) {
-      const reply = await callPlayground(engine, script, request, { signal });
+      const reply = await callPlayground(engine, script, request, call);
       signal.throwIfAborted();
       if (!("progress" in reply)) return reply;
       onPercent(Number(reply.progress));

@@ -21,7 +21,7 @@ const BUTTONS_WIDTH = 214;
  * @param {number} now
  * @param {number} width of the track
  */
-export function ticksOf(length, now, width) {
+function ticksOf(length, now, width) {
   const labelSeconds = length * LABEL_WIDTH / Math.max(width, 1);
   const step = TICK_SECONDS.find((seconds) => seconds >= 1.3 * labelSeconds) ?? length;
   const ticks = [length];

@@ -93,7 +93,7 @@ export function memberWords(facts, id) {
     .map((each) => cast.labelOf(each));
   const member = state.members.get(id);
   if (facts.hidesCauses && !state.actors.get(id)?.up) {
-    return { partitions, status: [t("stage.status.down")], colour: "cut" };
+    return { partitions, status: [t("stage.status.down")], colour: "soft" };
   }
   if (isKilled(facts, id)) return { partitions, status: [t("stage.status.killed")], colour: "cut" };
   const hindrance = member?.frozen ? [] : hindranceOf(t, state, id);
