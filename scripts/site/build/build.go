@@ -148,8 +148,16 @@ type builder struct {
 
 // load plays and checks the course's scripts.
 func (b *builder) load() (err error) {
-	b.sources, err = page.Load(os.DirFS(b.tools.Root))
+	b.sources, err = loadSources(b.tools.Root)
 	return err
+}
+
+func loadSources(root string) (*page.Sources, error) {
+	sources, err := page.Load(os.DirFS(root))
+	if err != nil {
+		return nil, err
+	}
+	return sources, sources.CheckIncidents()
 }
 
 // pages renders the pages.
@@ -168,7 +176,7 @@ func (b *builder) pages() error {
 
 // Check renders the pages and writes nothing: what a writer asks after each change.
 func Check(root string, stdout io.Writer) error {
-	sources, err := page.Load(os.DirFS(root))
+	sources, err := loadSources(root)
 	if err != nil {
 		return err
 	}

@@ -18,7 +18,7 @@ var (
 	hyphenated = regexp.MustCompile(`kaen-log|[0-9]+-byte`)
 	// compounds matches Thai words that browsers split in two, which changes their meaning.
 	compounds = regexp.MustCompile("ไม่ได้|ไฟดับ|ส่งซ้ำ|ตรงไหน|ไปไหน|บอกมา|เป็นใคร|คำตอบ|ก่อนตอบไหม|" +
-		"แล้วเงียบ|กู้อะไร|วาดไว้|หรือยัง|รอไหม|อ่านต่อ|เขียนแล้ว|ยาวกว่า")
+		"แล้วเงียบ|กู้อะไร|วาดไว้|หรือยัง|รอไหม|อ่านต่อ|เขียนแล้ว|ยาวกว่า|ทั้งที่")
 	headings     = regexp.MustCompile(`(?s)<h[1-3][ >].*?</h[1-3]>`)
 	codeTagsText = regexp.MustCompile(`(?s)<(?:code|pre)\b.*?</(?:code|pre)>|<[^>]*>|[^<]+`)
 )

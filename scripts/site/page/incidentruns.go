@@ -15,7 +15,7 @@ import (
 	"kaenlog/scripts/site/source"
 )
 
-// playedIncident is an incident that the engine has checked and replayed.
+// playedIncident is an incident that the engine has replayed.
 type playedIncident struct {
 	*incident.Incident
 	replays     map[string]*incidentReplay // by language
@@ -44,12 +44,24 @@ func (c *course) loadIncidents() {
 	}
 }
 
-// playIncidents checks and replays all incidents in parallel, since each needs many runs.
 func (c *course) playIncidents() {
+	c.forEachIncident(func(in *playedIncident, errs *source.Errors) { in.play(c.repo, errs) })
+}
+
+// CheckIncidents tries each choice of each incident. That takes longer than all of Load, and no
+// page depends on it, so it is a step of its own. Errors are as for Load.
+func (s *Sources) CheckIncidents() error {
+	c := s.newCourse(Assets{})
+	c.forEachIncident(func(in *playedIncident, errs *source.Errors) { in.Check(errs) })
+	return c.errs.Err()
+}
+
+// forEachIncident works on all incidents in parallel, and collects their errors.
+func (c *course) forEachIncident(work func(*playedIncident, *source.Errors)) {
 	errs := make([]source.Errors, len(c.incidents))
 	var all sync.WaitGroup
 	for i, in := range c.incidents {
-		all.Go(func() { in.play(c.repo, &errs[i]) })
+		all.Go(func() { work(in, &errs[i]) })
 	}
 	all.Wait()
 	for _, some := range errs {
@@ -62,14 +74,12 @@ func (in *playedIncident) pos() source.Pos {
 }
 
 func (in *playedIncident) play(repo fs.FS, errs *source.Errors) {
-	in.Check(errs)
-	if errs.Err() != nil {
-		return
-	}
 	for _, lang := range Languages() {
 		replay, err := in.replay(lang)
 		if err != nil {
 			errs.Add(in.pos(), "%v", err)
+			in.Check(errs) // it names the line, if the script is at fault
+			return
 		}
 		in.replays[lang] = replay
 	}

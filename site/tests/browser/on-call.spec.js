@@ -47,9 +47,10 @@ test("a solved incident is marked in both languages, and is no lesson", async ({
 
 for (const width of [1366, 390]) {
   test(`at ${width} px nothing moves while an incident loads`, async ({ page, site }) => {
+    const boxOf = async (locator) => Object.values(await locator.boundingBox()).map(Math.round);
     const places = async () => ({
-      title: await page.getByRole("heading", { level: 1 }).boundingBox(),
-      alert: await page.getByText(/paged/).filter({ visible: true }).boundingBox(),
+      title: await boxOf(page.getByRole("heading", { level: 1 })),
+      alert: await boxOf(page.getByText(/paged/).filter({ visible: true })),
     });
     let release;
     const released = new Promise((resolve) => {

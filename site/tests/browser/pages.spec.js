@@ -69,6 +69,8 @@ async function openAll(page) {
 }
 
 const SAMPLES = /^(en\/(demos|playground)|primer|recovery|inspect|http|authors)\./;
+/** All incidents have one template, so the first stands for the others. */
+const LATER_INCIDENTS = /on-call-(?!charged-twice)/;
 
 // Players that were started would otherwise draw every frame of a long test.
 test.use({ reducedMotion: "reduce" });
@@ -76,7 +78,7 @@ test.use({ reducedMotion: "reduce" });
 for (const { path, lang } of pages) {
   const isUsed = isExhaustive || SAMPLES.test(path);
   test(`/${path}${isUsed ? ", after using everything," : ""} is accessible and fits a phone`,
-    exhaustiveIf(lang !== "th" && !SAMPLES.test(path)),
+    exhaustiveIf((lang !== "th" && !SAMPLES.test(path)) || LATER_INCIDENTS.test(path)),
     async ({ page, site, browserName }) => {
       test.slow();
       const inAllLooks = browserName === "chromium" && SAMPLES.test(path);
