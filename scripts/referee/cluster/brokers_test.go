@@ -15,7 +15,8 @@ import (
 const (
 	brokerCount = realkafka.Controller
 
-	shutdownMs       = 500 // how long a controlled shutdown takes on the script's clock
+	shutdownMs       = 500    // how long a controlled shutdown takes on the script's clock
+	maxStartMs       = 10_000 // how much of that clock a start may take in real time
 	writebackMs      = 30_000
 	writebackCheckMs = 250
 )
@@ -27,6 +28,7 @@ type node struct {
 	down, starting, cutOff bool
 	stopped                chan error // of a shutdown that nobody has waited for yet
 	busyUntilMs            int64      // when that shutdown, or a dead process's session, ends
+	restartedMs            int64
 }
 
 // pageCache says how much of a replica a power cut would leave.
@@ -115,6 +117,24 @@ func (p *player) awaitNodes() (started bool) {
 	return started
 }
 
+// pauseForSlowStarts stops the script's clock for a node that is still starting after maxStartMs,
+// so that the length of an outage does not depend on how busy the machine is.
+func (p *player) pauseForSlowStarts() {
+	for id := realkafka.Controller; id >= 0; id-- {
+		n := &p.nodes[id]
+		if !n.starting || p.nowMs < n.restartedMs+maxStartMs || !p.reachesController(n) {
+			continue
+		}
+		start := time.Now()
+		p.awaitStop(id)
+		must(p.t, p.kafka.AwaitServing(id))
+		n.starting = false
+		pause := time.Since(start)
+		p.zero = p.zero.Add(pause)
+		p.t.Logf("the clock paused for %v, until node %d served", pause.Round(time.Millisecond), id)
+	}
+}
+
 // end ends a node's process abruptly.
 func (p *player) end(s step, how func(int32)) int32 {
 	id, n := p.nodeOf(s)
@@ -176,6 +196,7 @@ func (p *player) restart(s step) {
 		p.shutDown(s, start)
 	}
 	n.down, n.starting = false, true
+	n.restartedMs = p.nowMs
 	p.hasRestarted = true
 }
 

@@ -129,6 +129,8 @@ func compareWithKafka(t *testing.T, s script, p *plan, kafka *servers) {
 var racyScripts = map[string]string{
 	"coordinator-power-cut":     "a consumer asks the silent broker again, and waits twice",
 	"group-cooperative-backlog": "the rebalance takes fewer polls",
+
+	"course/on-call-charged-twice-symptom": "smaller polls let the group commit part of its backlog",
 }
 
 // playUntilItHolds plays a script once or, if it is one of racyScripts, up to four times.

@@ -33,6 +33,8 @@ func (p *player) createOffsetsTopic() {
 		"compression.type": "producer",
 		"segment.bytes":    "104857600",
 	}
+	// Unless it is set, a restarted broker reports the minimum of an earlier script's deleted topic.
+	settings["min.insync.replicas"] = "1"
 	replicas := []int32{outsideCoordinator}
 	if p.plan.hostsGroups() {
 		maps.Copy(settings, p.plan.topic)

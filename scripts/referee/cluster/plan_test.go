@@ -81,7 +81,7 @@ type plan struct {
 	offsetsReplicas      int32 // 0 if the coordinator is outside the cluster
 	topics               []string
 	onlyAsks             bool // its expect lines are there to read values, and need not hold
-	inRealTime           bool // its clock never waits for Kafka, and its expect lines must hold at once
+	inRealTime           bool // its clock keeps running, and its expect lines must hold at once
 }
 
 // newPlan returns an error for each thing in a script that Kafka cannot play.

@@ -229,7 +229,8 @@ func (p *player) selected(s step) []*partition {
 }
 
 // wait lets real time pass, and then as much more as JVMs need to stop and start. The script's
-// clock stands still meanwhile, and during other steps. In real time, it catches up instead.
+// clock stands still meanwhile, and during other steps. In real time, it catches up instead, and
+// stands still only for a slow start.
 func (p *player) wait(s step) {
 	fromMs := p.nowMs
 	if fromMs == 0 || !p.plan.inRealTime {
@@ -239,6 +240,9 @@ func (p *player) wait(s step) {
 		p.nowMs++
 		time.Sleep(time.Until(p.zero.Add(time.Duration(p.nowMs) * time.Millisecond)))
 		p.sendLoads()
+		if p.plan.inRealTime {
+			p.pauseForSlowStarts()
+		}
 		if p.plan.cutsPower && p.nowMs%writebackCheckMs == 0 {
 			p.writeBack()
 		}
