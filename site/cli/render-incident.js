@@ -1,8 +1,8 @@
 // Draws an incident as it opens: the cluster at the alert, with nothing that names the cause.
 
-import { Overview } from "../ui/cluster/overview/overview.js";
 import { translator } from "../ui/i18n.js";
 import { replayRequest } from "../ui/incident/markup.js";
+import { OperatorOverview } from "../ui/incident/picture.js";
 import { callReplay } from "../ui/incident/replay.js";
 import { Recording } from "../ui/player/recording.js";
 import { WIDTH, fileOf } from "../ui/player/svg-export.js";
@@ -32,7 +32,7 @@ export async function incidentFile(engine, { name, incident, lesson }, theme) {
   const count = recording.countAt(Number(answer.incident.alertMs));
 
   useEstimate(estimateWidth);
-  const overview = new Overview(translator(theme.lang), () => {});
+  const overview = new OperatorOverview(translator(theme.lang), () => {});
   overview.load(recording, { icons: lesson.icons });
   const height = Math.ceil(overview.height(WIDTH));
   const frame = { width: WIDTH, height, time: count, selected: null, isCalm: true, isFile: true };

@@ -46,7 +46,9 @@ function guideOf(html, { id, "data-guide": plan }) {
   }) };
 }
 
-const players = await Promise.all(pages.flatMap(({ html, lang, file }) =>
+// An incident has its own way to embed, which incident.test.js covers.
+const lessonPages = pages.filter(({ html }) => !html.includes('data-layout="incident"'));
+const players = await Promise.all(lessonPages.flatMap(({ html, lang, file }) =>
   [...html.matchAll(/<klog-playground /g)].map(async ({ index }) => {
     const markup = parseElement(html, index);
     return { lang, name: `${file.replace("/", "-")}-${markup.props.id}`,

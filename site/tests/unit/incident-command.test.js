@@ -66,7 +66,7 @@ ciTest("check reports each mistake in an incident at its line", () => {
     ["wait 6s", "wiat 6s", /:9: .*wiat/],
     ["handled-count", "handeld-count", /:13: .*handeld/],
     ["expect --group", "--group", /:13: not a command: write `expect --group/],
-    ["--rate 10/s", "--rate 2/s", /:12: no single choice/],
+    ["--rate 10/s", "--rate 2/s", /:13: no single choice/],
     ["@cook --rate", "@chef --rate", /:17: "Speed: 10\/s": .*@chef/],
     ["stop C", "stop Z", /:21: "Stop a broker: C": /],
     ["stop C", "stop C\\n@response stop B", /:21: warning: \\n in data-run/],
@@ -84,13 +84,14 @@ ciTest("check reports each mistake in an incident at its line", () => {
 });
 
 ciTest("render draws an incident at its alert, without its hidden fault or its future", () => {
-  const page = INCIDENT.replace("load 3/s", "load 3/s\nslow B 300ms");
+  const page = INCIDENT.replace("load 3/s", "load 3/s\nslow B 300ms\nstop C");
   const files = { "a.html": page, "b.html": page.replace("wait 6s", "wait 1s\nstop A\nwait 5s") };
   const { stdout, stderr } = run(files, "render", "a.html");
   assert.equal(stderr, "");
   assert.match(stdout, /<title[^>]*>Orders are late\./);
   assert.match(stdout, /broker B/);
-  assert.doesNotMatch(stdout, /slow|300 ms/i);
+  assert.doesNotMatch(stdout, /slow|300 ms|power|undefined/i);
+  assert.match(stdout, /not running/);
   assert.equal(run(files, "render", "b.html").stdout, stdout);
   assert.equal(run(files, "render", "a.html", "--view", "timeline").status, 2);
 });
