@@ -146,8 +146,9 @@ func TestDefaultsAreThoseOfKafkaMode(t *testing.T) {
 			t.Fatal(s.Errors)
 		}
 		m := s.Model()
-		return fmt.Sprintf("%+v %+v %+v", m.Settings, m.Producer("").Settings,
-			m.Consumer("").ConsumerStarted)
+		consumer := m.Consumer("").ConsumerStarted
+		consumer.Given = nil // which only repeats the script, for the consumer's log
+		return fmt.Sprintf("%+v %+v %+v", m.Settings, m.Producer("").Settings, consumer)
 	}
 	if got, want := inEffect(all), inEffect(nil); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)

@@ -7,19 +7,13 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 )
 
-// throughputGoals must be part of every goal, or else doing no work would avoid most harm.
-var throughputGoals = []string{"acknowledged-count", "handled-count"}
-
-// leastThroughputPercent is how much of the unchanged run's work a solution must still do.
-const leastThroughputPercent = 90
-
 // Solution is a choice that meets the goal by itself.
 type Solution struct{ Change, Choice int }
 
 // Check plays the incident unchanged, and with each choice alone. It reports these problems:
 //
 //   - a part that does not parse or run;
-//   - a goal that is met without a change, or with no choice;
+//   - a goal that is met without a change, or that no choice meets;
 //   - a goal that does not demand acknowledged and handled records;
 //   - a choice that meets the goal by stopping the work;
 //   - two changes that replace the same command, and so cannot be combined.
@@ -32,19 +26,29 @@ func (in Incident) Check() (solutions []Solution, problems []*Problem) {
 	if problems != nil {
 		return nil, problems
 	}
+	closest := unchanged
 	for i, choices := range in.Changes {
 		for j, choice := range choices {
-			solves, problem := in.checkChoice(choice, unchanged)
-			if problem != nil {
+			if choice.isEmpty() {
+				continue
+			}
+			t, problem := in.tryChoice(choice, unchanged)
+			switch {
+			case problem != nil:
 				problem.Change, problem.Choice = i, j
 				problems = append(problems, problem)
-			} else if solves {
+			case len(t.missed()) == 0:
 				solutions = append(solutions, Solution{i, j})
+			case len(t.missed()) < len(closest.missed()):
+				closest = t
 			}
 		}
 	}
 	if solutions == nil && problems == nil {
-		problems = append(problems, problemAt("goal", 1, "no single choice meets the goal"))
+		g := closest.missed()[0]
+		problems = append(problems, problemAt("goal", g.command.Line,
+			"no single choice meets the goal: the run that misses the fewest lines ends with %s=%s",
+			g.want.Name(), g.value(closest.Session)))
 	}
 	return solutions, problems
 }
@@ -79,53 +83,24 @@ func (t *trial) goalProblems() (problems []*Problem) {
 			problems = append(problems, problemAt("goal", g.command.Line, "%s", why))
 		}
 	}
-	for _, name := range throughputGoals {
-		demands := func(g *goal) bool { return g.want.Name() == name && g.least() > 0 }
-		if !slices.ContainsFunc(t.goals, demands) {
-			problems = append(problems, problemAt("goal", 1, "the goal could be met by stopping the "+
-				"work: add a line such as expect %s=100..9999", name))
-		}
-	}
-	if t.firstMissed() == nil {
+	problems = append(problems, t.missingThroughputGoals()...)
+	if len(t.missed()) == 0 {
 		problems = append(problems, problemAt("goal", 1, "the goal is met without any change"))
 	}
 	return problems
 }
 
-func (in Incident) checkChoice(choice Choice, unchanged *trial) (solves bool, _ *Problem) {
-	if choice.isEmpty() {
-		return false, nil
-	}
+func (in Incident) tryChoice(choice Choice, unchanged *trial) (*trial, *Problem) {
 	t, problem := in.try(choice)
 	switch {
 	case problem != nil:
-		return false, problemAt("change", 1, "the choice fails: %s", problem.Message)
+		return nil, problemAt("change", 1, "the choice fails: %s", problem.Message)
 	case t.Script == unchanged.Script:
-		return false, problemAt("change", 1, "the choice leaves the script as it is")
-	case t.firstMissed() != nil:
-		return false, nil
+		return nil, problemAt("change", 1, "the choice leaves the script as it is")
+	case len(t.missed()) > 0:
+		return t, nil
 	}
-	return true, t.stoppage(unchanged)
-}
-
-// stoppage returns a problem if the run has met the goal with less work, or could have.
-func (t *trial) stoppage(unchanged *trial) *Problem {
-	for _, g := range t.goals {
-		name := g.want.Name()
-		if !slices.Contains(throughputGoals, name) || g.least() == 0 {
-			continue
-		}
-		before, after := g.number(unchanged.Session), g.number(t.Session)
-		if 100*after < leastThroughputPercent*before {
-			return problemAt("change", 1, "the choice meets the goal by doing less work: %s is %d, "+
-				"but %d without it. Raise that goal", name, after, before)
-		}
-		if t.alertMs < t.lengthMs && slices.Contains(t.metAtAlert, g) {
-			return problemAt("change", 1, "with this choice, %s is reached before the alert, so the "+
-				"work could stop there. Raise that goal, or send records after the alert", name)
-		}
-	}
-	return nil
+	return t, t.stoppage(unchanged)
 }
 
 // overlaps reports each command that two changes replace. They may share a line without a command.

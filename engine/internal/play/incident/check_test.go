@@ -57,6 +57,7 @@ func TestCheckReportsAMistakeInTheTextAtItsLine(t *testing.T) {
 		{"handled-count=15", "handled-count=0", "goal", 1, "expect handled-count"},
 		{"acknowledged-count", "log-count", "goal", 1, "expect acknowledged-count"},
 		{"--rate 1/s", "--rate 9/s", "goal", 1, "without any change"},
+		{"handled-count=15", "handled-count=30", "goal", 3, "ends with handled-count=20"},
 		{"0s..2s", "0s..1ms", "goal", 1, "no single choice"},
 		{"acknowledged-count=15", "acknowledged-count=5", "change", 1, "before the alert"},
 	} {
@@ -84,6 +85,21 @@ func TestCheckReportsABadChoice(t *testing.T) {
 		if p.Change != 2 || p.Choice != 1 {
 			t.Errorf("%q is about choice %d of change %d", p.Message, p.Choice, p.Change)
 		}
+	}
+}
+
+func TestCheckReportsStoppedWorkThatTheGoalDoesNotCount(t *testing.T) {
+	for run, want := range map[string]string{
+		"@alert kill auditor":         "handled-count of group auditors",
+		"@alert load 0 --topic audit": "acknowledged-count of topic audit",
+	} {
+		in := slowCook()
+		in.Script = strings.Replace(in.Script, "consumer cook", `topic audit
+			load 0.5/s --topic audit
+			consumer auditor --group auditors --topic audit
+			consumer cook`, 1)
+		in.Changes = [][]Choice{{{}, {Set: "@cook --rate 5/s", Run: run}}}
+		onlyProblem(t, in, want)
 	}
 }
 

@@ -69,10 +69,10 @@ func (g *goal) least() int64 {
 
 func (g *goal) text() string { return strings.Join(g.command.Echo, " ") }
 
-// number returns the goal's present value, or 0 if it has none.
-func (g *goal) number(s *run.Session) int64 {
+// value returns the goal's present value, or "" if it has none.
+func (g *goal) value(s *run.Session) string {
 	value, _ := s.Measure(g.command, g.want)
-	return g.want.NumberOf(value)
+	return value
 }
 
 func (g *goal) isMet(s *run.Session) bool {

@@ -134,20 +134,16 @@ func (r *Replay) tick(wait *syntax.Command) *Problem {
 	return nil
 }
 
-// firstMissed returns the first goal that does not hold now, or nil.
-func (r *Replay) firstMissed() *goal {
-	for _, g := range r.goals {
-		if !g.isMet(r.Session) {
-			return g
-		}
-	}
-	return nil
+// missed returns the goals that do not hold now.
+func (r *Replay) missed() []*goal {
+	return slices.DeleteFunc(slices.Clone(r.goals), func(g *goal) bool { return g.isMet(r.Session) })
 }
 
 // JSON returns the fields goal and incident of a replay that is done.
 func (r *Replay) JSON() jsonenc.Object {
 	var unmet any
-	if g := r.firstMissed(); g != nil {
+	if missed := r.missed(); len(missed) > 0 {
+		g := missed[0]
 		unmet = jsonenc.Object{"code", run.CodeExpect, "text", g.label, "feedback", g.label}
 	}
 	var goals jsonenc.Array

@@ -21,6 +21,15 @@ func TestExpectationsFollowARecordToItsGroup(t *testing.T) {
 			wait 10s
 			expect --group keeps handled=a,bad,b max-latency=3s..4s
 			expect --group drops handled=a,b max-latency=10s`,
+		"nobody waits for a record that compaction has removed": `
+			config cleanup.policy=compact segment.ms=1s
+			send k=a k=b
+			wait 2s
+			send k=c
+			wait 40s
+			consumer c
+			wait 20s
+			expect handled=b,c max-latency=42s..43s`,
 		"a failed send has no latency": `
 			consumer c
 			producer p max.request.size=1

@@ -15,12 +15,13 @@ func (g *Group) HasHandled(r *Record) bool { return g.histories[r].isHandled() }
 func (h History) isHandled() bool { return h.Times > 0 || h.IsDeadLettered }
 
 // LatencyMs returns the time from a record's send until the group first handled it. An acknowledged
-// record that is not handled yet counts until nowMs, and any other has no latency.
+// record that is not handled yet counts until nowMs, unless compaction has removed it. Any other
+// has no latency.
 func (g *Group) LatencyMs(r *Record, nowMs int64) int64 {
 	switch history := g.histories[r]; {
 	case history.isHandled():
 		return history.handledMs - r.SentMs
-	case r.Acknowledged():
+	case r.Acknowledged() && r.cleaned != Compacted:
 		return nowMs - r.SentMs
 	}
 	return 0
