@@ -4,14 +4,17 @@ package group
 type Event struct {
 	Kind   EventKind
 	TimeMs int64
-	Cause  Cause  // of MemberRemoved, RebalanceStarted and GroupDeleted
+	Cause  Cause  // of MemberRemoved, RebalanceStarted, TargetComputed and GroupDeleted
 	Member string // the id of the member concerned, if there is one
 	Detail string // the member's own reason; of MemberReplaced, its old id
 
 	Revoked bool // of Rejoined: it has given up partitions that its last assignment lacked
 
-	// The group afterwards. Only GenerationStarted and Assigned list the members, with Metadata and,
-	// for Assigned, Assignment.
+	// Of MemberReconciled: what the member has just given up, and what it has just been given.
+	Released, Granted []TopicPartitions
+
+	// The group afterwards. GenerationStarted and Assigned list the members, with Metadata and, for
+	// Assigned, Assignment. TargetComputed lists them too, and MemberReconciled only its own member.
 	Group Description
 }
 
@@ -27,6 +30,11 @@ const (
 	GenerationStarted           // the group is in CompletingRebalance, or Empty
 	Assigned                    // the group is Stable
 	GroupDeleted                // Requested or Idle
+
+	// The consumer protocol has these instead of RebalanceStarted, GenerationStarted and Assigned.
+	TargetComputed   // Cause and Member are those of the latest group epoch, or none after a restart
+	MemberReconciled // a member's epoch or partitions have moved towards its target
+	MemberAway       // a static member has left for now, and keeps its partitions
 )
 
 // Cause is the reason for an Event.
@@ -46,4 +54,6 @@ const (
 	Requested                 // by DeleteGroups
 	Idle                      // the group has been empty and unused for too long
 	NotReplicated             // the leader's assignment has not reached the log's replicas in time
+	NotRevoked                // a member has not given up its partitions within the rebalance timeout
+	TopicsChanged             // a subscribed topic has been created, deleted or given more partitions
 )

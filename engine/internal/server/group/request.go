@@ -100,13 +100,19 @@ type Description struct {
 	ProtocolType, Protocol string // Protocol is "" unless the group is stable
 	Leader                 string
 	Members                []Member // by id; unless it is stable, no Metadata and an old Assignment
+
+	// A group of the consumer protocol has no Leader. Its Generation is the group epoch, and its
+	// Protocol is the assignor, in every state.
+	UsesConsumerProtocol bool
+	TargetEpoch          int32 // the group epoch for which the target assignment was computed
 }
 
 // Member is a member of a group.
 type Member struct {
 	ID, InstanceID       string
 	ClientID, ClientHost string
-	Metadata, Assignment []byte
+	Metadata, Assignment []byte          // of the classic protocol
+	Consumer             *ConsumerMember // nil in the classic protocol
 }
 
 // State is the phase that a group is in, by Kafka's name.
@@ -119,4 +125,8 @@ const (
 	CompletingRebalance State = "CompletingRebalance" // it waits for the leader's assignment
 	Stable              State = "Stable"
 	Dead                State = "Dead"
+
+	// The consumer protocol has these two instead of the phases of a rebalance.
+	Assigning   State = "Assigning"   // the next heartbeat computes a target assignment
+	Reconciling State = "Reconciling" // some members do not have their target yet
 )

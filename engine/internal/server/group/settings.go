@@ -9,6 +9,9 @@ type Settings struct {
 	InitialRebalanceDelayMs                  int64
 	MinSessionTimeoutMs, MaxSessionTimeoutMs int64
 
+	// In the consumer protocol, the broker chooses these for all members. They must be positive.
+	ConsumerSessionTimeoutMs, ConsumerHeartbeatIntervalMs int64
+
 	// NewMemberTimeoutMs ends a new member's wait for its first generation. A client that gives up
 	// and joins again under a new id would otherwise leave members behind.
 	NewMemberTimeoutMs int64
