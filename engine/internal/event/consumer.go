@@ -102,6 +102,10 @@ type LoopSettings struct {
 	HeartbeatIntervalMs  int64
 	RequestTimeoutMs     int64
 
+	// With group.protocol=consumer, SessionTimeoutMs and HeartbeatIntervalMs are the brokers', and
+	// Assignor is group.remote.assignor, or "" if the member leaves the choice to them.
+	UsesConsumerProtocol bool
+
 	Rate          int64 // see RateScale and AtOnce
 	CommitsBefore bool  // without auto-commit: ahead of each poll's work, instead of after it
 

@@ -31,6 +31,7 @@ var Simulated = []API{
 	{Name: "SyncGroup", Groups: true},
 	{Name: "Heartbeat", Groups: true},
 	{Name: "LeaveGroup", Groups: true},
+	{Name: "ConsumerGroupHeartbeat", Groups: true},
 	{Name: "OffsetCommit", Topics: true, Groups: true},
 	{Name: "OffsetFetch", Topics: true, Groups: true},
 }

@@ -42,6 +42,12 @@ func (s *kafkaMode) loopSettings(c *command) event.LoopSettings {
 	l.Assignor = cmp.Or(c.Get("partition.assignment.strategy").Text, l.Assignor)
 	l.SessionTimeoutMs = c.Number("session.timeout.ms", l.SessionTimeoutMs)
 	l.HeartbeatIntervalMs = c.Number("heartbeat.interval.ms", l.HeartbeatIntervalMs)
+	if c.UsesConsumerProtocol() {
+		l.UsesConsumerProtocol = true
+		l.Assignor = c.Get(syntax.RemoteAssignor).Text
+		l.SessionTimeoutMs = s.config.Settings.Groups.ConsumerSessionTimeoutMs
+		l.HeartbeatIntervalMs = s.config.Settings.Groups.ConsumerHeartbeatIntervalMs
+	}
 	l.MaxPollIntervalMs = c.Number("max.poll.interval.ms", l.MaxPollIntervalMs)
 	l.MaxPollRecords = c.Number("max.poll.records", l.MaxPollRecords)
 	l.AutoCommitIntervalMs = c.Number("auto.commit.interval.ms", l.AutoCommitIntervalMs)

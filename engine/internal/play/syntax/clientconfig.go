@@ -14,7 +14,7 @@ func (c *Command) ClientConfig(inherited meta.Given) (config []string) {
 	for name, v := range inherited {
 		appliesToIt := c.Has(groupOption.name) || !slices.Contains(memberSettings, name)
 		p := findParam(c.settings, name)
-		if appliesToIt && p != nil {
+		if appliesToIt && p != nil && !c.refusesSetting(name) {
 			_, values[name] = Value{param: p, N: v.N, Text: v.Text}.asClientSetting()
 		}
 	}

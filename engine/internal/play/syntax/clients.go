@@ -121,7 +121,7 @@ func consumerSettings() []param {
 		k, _ := meta.Find(meta.KafkaScenario, name)
 		all = append(all, clientSetting(k.Spec, k.Default))
 	}
-	return all
+	return append(all, protocolSettings()...)
 }
 
 // shorthands are the options that stand for a client's setting in Kafka mode.
@@ -187,8 +187,9 @@ func checkJavaProducer(p *Parser, c *Command) *Error {
 }
 
 func checkConsumer(p *Parser, c *Command) *Error {
-	for _, name := range append([]string{"--auto-commit", "--instance", "heartbeat.interval.ms"},
-		memberSettings...) {
+	needGroup := []string{"--auto-commit", "--instance", "heartbeat.interval.ms", GroupProtocol,
+		RemoteAssignor}
+	for _, name := range append(needGroup, memberSettings...) {
 		if c.Has(name) && !c.Has(groupOption.name) {
 			return p.fail(c.Get(name).Column, errNeedsGroup, name)
 		}
@@ -197,7 +198,7 @@ func checkConsumer(p *Parser, c *Command) *Error {
 		(c.Has("--auto-commit") || c.Get("enable.auto.commit").N == 1) {
 		return p.fail(v.Column, errContradicts, v.name, "enable.auto.commit=true")
 	}
-	if err := cmp.Or(checkFailOn(p, c), checkClient(p, c)); err != nil {
+	if err := cmp.Or(checkFailOn(p, c), checkClient(p, c), checkProtocol(p, c)); err != nil {
 		return err
 	}
 	if name := c.Get("NAME").Text; len(name) == 1 && !strings.Contains(p.letters, name) {

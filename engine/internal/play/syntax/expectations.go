@@ -37,7 +37,7 @@ var expectations = []param{
 	{name: "idle", kind: kindInt},
 	{name: "generation", kind: kindInt, min: -1},
 	{name: "group-state", kind: kindChoice,
-		hint: "Empty|PreparingRebalance|CompletingRebalance|Stable|Dead"},
+		hint: "Empty|PreparingRebalance|CompletingRebalance|Stable|Dead|Assigning|Reconciling"},
 	{name: "lag", kind: kindInt, min: math.MinInt64},
 	{name: "last-stable", kind: kindInt},
 	{name: "readable", kind: kindValues},
