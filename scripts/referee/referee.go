@@ -3,7 +3,8 @@
 //
 // Kafka's answers are committed as recordings, which `make test` compares with. `make test-kafka`
 // sets REAL_KAFKA=1, which asks a running Kafka and checks the recordings too. With UPDATE_GOLDEN=1
-// as well, it rewrites them.
+// as well, it rewrites them. KAFKA_VERSION selects a newer release, whose answers are compared with
+// the recordings instead of with ours.
 package referee
 
 import (
@@ -60,38 +61,49 @@ func StartCluster(t testing.TB, o realkafka.ClusterOptions) *realkafka.Cluster {
 }
 
 // howToRecord names the command that records the answers of this test alone.
-func howToRecord(t testing.TB) string {
+func howToRecord(t testing.TB, version string) string {
+	env := "REAL_KAFKA=1 UPDATE_GOLDEN=1"
+	if version != recording.ReferenceVersion {
+		env += " KAFKA_VERSION=" + version
+	}
 	dir, _ := os.Getwd() // go test runs in the suite's folder
-	return fmt.Sprintf("to record it, run\nREAL_KAFKA=1 UPDATE_GOLDEN=1 go test ./scripts/referee/%s "+
-		"-run '%s$'", filepath.Base(dir), t.Name())
+	return fmt.Sprintf("to record it, run\n%s go test ./scripts/referee/%s -run '%s$'", env,
+		filepath.Base(dir), t.Name())
 }
+
+func mayRecord() bool { return os.Getenv("UPDATE_GOLDEN") == "1" && os.Getenv("CI") == "" }
 
 // Answers returns what Kafka answers to input, which must describe the case completely. That is
 // the recording testdata/NAME.txt or, when Live, the result of ask, which must equal it.
+// OnNewerKafka, it returns the recording, and checks how the result of ask differs from it.
 func Answers(t testing.TB, name, input string, ask func() recording.Facts) recording.Facts {
 	t.Helper()
+	const version = recording.ReferenceVersion
 	file := filepath.Join("testdata", filepath.FromSlash(name)+".txt")
 	recorded, err := recording.Read(file, input)
-	if !Live() {
+	if !Live() || OnNewerKafka() {
 		if err != nil {
-			t.Fatalf("%v; %s", err, howToRecord(t))
+			t.Fatalf("%v; %s", err, howToRecord(t, version))
+		}
+		if OnNewerKafka() {
+			checkRerun(t, name, input, recorded.Facts, ask())
 		}
 		return recorded.Facts
 	}
 	facts := ask()
 	diffs := differences(name, facts, recorded.Facts)
 	switch {
-	case err == nil && len(diffs) == 0 && recorded.Version == realkafka.Version:
-	case os.Getenv("UPDATE_GOLDEN") == "1" && os.Getenv("CI") == "":
-		r := recording.Recording{Version: realkafka.Version, Facts: facts}
+	case err == nil && len(diffs) == 0 && recorded.Version == version:
+	case mayRecord():
+		r := recording.Recording{Version: version, Facts: facts}
 		if err := recording.Write(file, input, r); err != nil {
 			t.Fatal(err)
 		}
 		t.Errorf("%s was recorded: review it, then run without UPDATE_GOLDEN", file)
 	case err != nil:
-		t.Errorf("%v; %s", err, howToRecord(t))
+		t.Errorf("%v; %s", err, howToRecord(t, version))
 	default:
-		t.Errorf("%s is not what Kafka %s answers; %s\n%s", file, realkafka.Version, howToRecord(t),
+		t.Errorf("%s is not what Kafka %s answers; %s\n%s", file, version, howToRecord(t, version),
 			describe(diffs, "recorded"))
 	}
 	return facts

@@ -2,7 +2,8 @@
 // a one-node broker, a cluster, or any class with Kafka's jars on its class path.
 //
 // It needs a JDK (17 or later) and Maven on the PATH. On first use it downloads the jars that
-// pom.xml pins and compiles java/, both into the user's cache directory.
+// pom.xml lists and compiles java/, both into the user's cache directory. The release is
+// recording.LiveVersion.
 package realkafka
 
 import (
@@ -15,10 +16,9 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
-)
 
-// Version is the Kafka release that pom.xml pins.
-const Version = "4.1.0"
+	"kaenlog/scripts/internal/recording"
+)
 
 //go:embed pom.xml java
 var sources embed.FS
@@ -48,19 +48,23 @@ func Install() error {
 }
 
 var classPath = sync.OnceValues(func() (string, error) {
+	if err := recording.CheckLiveVersion(); err != nil {
+		return "", err
+	}
+	version := recording.LiveVersion()
 	jars, err := cached("jars", []string{"pom.xml"}, func(dir string, _ []string) error {
 		return run(dir, "mvn", "--batch-mode", "--quiet", "dependency:copy-dependencies",
-			"-DoutputDirectory="+dir)
+			"-Dkafka.version="+version, "-DoutputDirectory="+dir)
 	})
 	if err != nil {
-		return "", fmt.Errorf("downloading Kafka %s: %w", Version, err)
+		return "", fmt.Errorf("downloading Kafka %s: %w", version, err)
 	}
 	jars = filepath.Join(jars, "*")
 	drivers, _ := fs.Glob(sources, "java/*") // the pattern is valid
 	classes, err := cached("classes", append(drivers, "pom.xml"), func(dir string, in []string) error {
 		// Kafka's jars name annotations and other jars that they do not need to run.
 		javac := []string{"-Xlint:all,-path,-classfile", "-Werror", "-proc:none", "--release", "17",
-			"-cp", jars}
+			"-cp", jars, "-d", "."}
 		for _, name := range in {
 			if strings.HasSuffix(name, ".java") {
 				javac = append(javac, name)
@@ -123,7 +127,7 @@ func cached(kind string, inputs []string, build func(dir string, names []string)
 	sum := sha256.New()
 	var names []string
 	for _, input := range inputs {
-		data, err := sources.ReadFile(input)
+		data, err := readSource(input)
 		if err != nil {
 			return "", err
 		}
@@ -133,7 +137,8 @@ func cached(kind string, inputs []string, build func(dir string, names []string)
 			return "", err
 		}
 	}
-	dir := filepath.Join(root, fmt.Sprintf("kafka-%s-%x", kind, sum.Sum(nil)[:6]))
+	name := fmt.Sprintf("kafka-%s-%s-%x", recording.LiveVersion(), kind, sum.Sum(nil)[:6])
+	dir := filepath.Join(root, name)
 	if exists(dir) {
 		return dir, nil
 	}

@@ -5,16 +5,17 @@
   <artifactId>realkafka</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
+  <!-- install.go sets kafka.version. -->
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>4.1.0</version>
+      <version>${kafka.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
-      <version>4.1.0</version>
+      <version>${kafka.version}</version>
       <!-- The tools that we run need nothing that the broker does not. -->
       <exclusions>
         <exclusion>
@@ -26,7 +27,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
-      <version>4.1.0</version>
+      <version>${kafka.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.logging.log4j</groupId>

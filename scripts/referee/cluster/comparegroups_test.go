@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/internal/realkafka"
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
 )
@@ -83,7 +82,7 @@ func (h *groupHistory) kafkasValues(t *testing.T, kafka *servers, file string) (
 	if referee.Live() {
 		p, _ := prepare(t, h.script())
 		p.onlyAsks = true
-		played := recording.Recording{Version: realkafka.Version, Facts: kafka.play(t, p)}
+		played := recording.Recording{Version: recording.LiveVersion(), Facts: kafka.play(t, p)}
 		must(t, recording.Write(file, h.script(), played))
 	}
 	kept, err := recording.Read(file, h.script())

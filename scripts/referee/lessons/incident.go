@@ -32,12 +32,15 @@ func ConfirmedIncident(repo fs.FS, in *incident.Incident) (*Confirmation, error)
 		return nil, err
 	}
 	var confirmation *Confirmation
+	newer := Same
 	for _, s := range scripts {
 		confirmation, err = Confirmed(repo, s.Name, s.Text)
 		if confirmation == nil {
 			return nil, err
 		}
+		newer = newer.And(confirmation.Newer)
 	}
+	confirmation.Newer = newer
 	return confirmation, nil
 }
 

@@ -28,8 +28,11 @@ import (
 
 // The folders of the recordings, relative to the repository root.
 const (
-	Dir          = "scripts/referee/lessons/testdata"
-	kafkaModeDir = "scripts/referee/cluster/testdata/course"
+	Dir          = lessonSuite + "testdata"
+	kafkaModeDir = clusterSuite + "testdata/course"
+
+	lessonSuite  = "scripts/referee/lessons/"
+	clusterSuite = "scripts/referee/cluster/"
 )
 
 // File returns the path of a scenario's recording.
@@ -52,9 +55,10 @@ const (
 // Confirmation says how Kafka played a script whose expectations all held.
 type Confirmation struct {
 	Version   string
-	PlayedBy  string // "broker", "classes" or "cluster"
-	Refetched bool   // a fetch was repeated, because Kafka reads one segment at a time
-	PowerCut  bool   // a power cut was simulated
+	PlayedBy  string  // "broker", "classes" or "cluster"
+	Refetched bool    // a fetch was repeated, because Kafka reads one segment at a time
+	PowerCut  bool    // a power cut was simulated
+	Newer     Outcome // on recording.NewerVersion
 }
 
 // Confirmed returns the confirmation of a scenario. It is nil unless there is a recording of
@@ -82,6 +86,10 @@ func Confirmed(repo fs.FS, name, script string) (*Confirmation, error) {
 	}
 	if !slices.Contains([]string{byBroker, byClasses, byCluster}, c.PlayedBy) {
 		return nil, fmt.Errorf("the recording does not say what played %s", name)
+	}
+	c.Newer, err = newerOutcome(repo, name, script)
+	if err != nil {
+		return nil, err
 	}
 	return c, nil
 }

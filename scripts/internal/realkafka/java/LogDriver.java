@@ -38,9 +38,9 @@ import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.server.util.Scheduler;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.Cleaner;
+import org.apache.kafka.storage.internals.log.CleanerAccess;
 import org.apache.kafka.storage.internals.log.FetchDataInfo;
 import org.apache.kafka.storage.internals.log.LogAppendInfo;
-import org.apache.kafka.storage.internals.log.LogCleanerManager;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.LogSegment;
@@ -210,10 +210,8 @@ public final class LogDriver {
 
     /** Chooses the range and tests the dirty ratio as LogCleanerManager does, then runs a pass. */
     private void compact(boolean whole, ObjectNode reply) throws Exception {
-        LogCleanerManager.OffsetsToClean range = LogCleanerManager.cleanableOffsets(
+        LogToClean work = CleanerAccess.nextPass(
             log, whole ? Optional.empty() : cleanedTo, clock.milliseconds());
-        LogToClean work = new LogToClean(
-            log, range.firstDirtyOffset(), range.firstUncleanableDirtyOffset(), false);
         reply.put("firstDirty", work.firstDirtyOffset());
         reply.put("firstUncleanable", work.firstUncleanableOffset());
         if (!log.config().compact || work.totalBytes() == 0
