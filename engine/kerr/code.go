@@ -79,6 +79,10 @@ const (
 	ProducerFenced                     Code = 90
 	UnknownTopicID                     Code = 100
 	TransactionalIDNotFound            Code = 105
+	FencedMemberEpoch                  Code = 110
+	UnreleasedInstanceID               Code = 111
+	UnsupportedAssignor                Code = 112
+	StaleMemberEpoch                   Code = 113
 	MismatchedEndpointType             Code = 114
 	UnsupportedEndpointType            Code = 115
 	TransactionAbortable               Code = 120
@@ -153,6 +157,10 @@ var names = map[Code]string{
 	ProducerFenced:                     "PRODUCER_FENCED",
 	UnknownTopicID:                     "UNKNOWN_TOPIC_ID",
 	TransactionalIDNotFound:            "TRANSACTIONAL_ID_NOT_FOUND",
+	FencedMemberEpoch:                  "FENCED_MEMBER_EPOCH",
+	UnreleasedInstanceID:               "UNRELEASED_INSTANCE_ID",
+	UnsupportedAssignor:                "UNSUPPORTED_ASSIGNOR",
+	StaleMemberEpoch:                   "STALE_MEMBER_EPOCH",
 	MismatchedEndpointType:             "MISMATCHED_ENDPOINT_TYPE",
 	UnsupportedEndpointType:            "UNSUPPORTED_ENDPOINT_TYPE",
 	TransactionAbortable:               "TRANSACTION_ABORTABLE",

@@ -38,6 +38,16 @@ func (c *cursor) string(compact bool) string {
 	return string(c.take(c.int(2)))
 }
 
+// compactNullableString returns "" for null.
+func (c *cursor) compactNullableString() string { return string(c.take(max(c.uvarint()-1, 0))) }
+
+func (c *cursor) compactStrings() (all []string) {
+	for n := c.uvarint() - 1; n > 0 && !c.failed; n-- {
+		all = append(all, c.string(true))
+	}
+	return all
+}
+
 // nullableBytes reads a length of lenSize bytes, which is -1 for null, and what follows it.
 func (c *cursor) nullableBytes(lenSize int64) []byte {
 	if n := c.int(lenSize); n != -1 {
@@ -74,4 +84,25 @@ func appendNullableBytes(dst, b []byte) []byte {
 		return append(dst, 0xff, 0xff, 0xff, 0xff)
 	}
 	return appendBytes(dst, b)
+}
+
+func appendCompactLength(dst []byte, n int) []byte { return binary.AppendUvarint(dst, uint64(n+1)) }
+
+func appendCompactString(dst []byte, s string) []byte {
+	return append(appendCompactLength(dst, len(s)), s...)
+}
+
+func appendCompactNullableString(dst []byte, s string) []byte {
+	if s == "" {
+		return append(dst, 0)
+	}
+	return appendCompactString(dst, s)
+}
+
+func appendCompactStrings(dst []byte, all []string) []byte {
+	dst = appendCompactLength(dst, len(all))
+	for _, s := range all {
+		dst = appendCompactString(dst, s)
+	}
+	return dst
 }

@@ -10,7 +10,7 @@ import (
 	"kaenlog/engine/internal/server/txn"
 )
 
-// GroupHooks connect a coordinator to its driver. Both may be nil.
+// GroupHooks connect a coordinator to its driver. Each may be nil.
 type GroupHooks struct {
 	// Observe is called in the events' order, outside all locks, and before the replies that an event
 	// has caused. It must not call the coordinator.
@@ -18,6 +18,10 @@ type GroupHooks struct {
 
 	// NewMemberID returns a different id each time. The default is the prefix and a UUID.
 	NewMemberID func(prefix string) string
+
+	// These are described at group.Config. By default, the topics are the broker's own.
+	Topics      group.Topics
+	MatchTopics func(regex string) (names []string, err error)
 }
 
 // Coordinator runs a group.Coordinator on the log of OffsetsTopic; its methods are described there,
@@ -74,7 +78,11 @@ func (b *Broker) startGroups(t *meta.Topic, exists func(group.Partition) bool) e
 func (c *Coordinator) loadGroups() (machine, error) {
 	hooks, nowMs := c.broker.cfg.Groups, c.broker.cfg.NowMs()
 	cfg := group.Config{Settings: c.broker.cfg.Metadata.Settings.Groups, Exists: c.exists,
-		NewMemberID: hooks.NewMemberID, HasFollowers: c.broker.replicates()}
+		NewMemberID: hooks.NewMemberID, HasFollowers: c.broker.replicates(),
+		Topics: hooks.Topics, MatchTopics: hooks.MatchTopics}
+	if cfg.Topics == nil {
+		cfg.Topics = TopicsOf(c.broker.cfg.Metadata)
+	}
 	if cfg.NewMemberID == nil {
 		cfg.NewMemberID = c.newMemberID
 	}

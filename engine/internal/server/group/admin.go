@@ -1,5 +1,7 @@
 package group
 
+import "kaenlog/engine/internal/format/kafkafmt"
+
 // Describe returns a group. One that does not exist is Dead, with ErrNotFound.
 func (c *Coordinator) Describe(groupID string, nowMs int64) (Description, error) {
 	c.advance(nowMs)
@@ -8,7 +10,11 @@ func (c *Coordinator) Describe(groupID string, nowMs int64) (Description, error)
 		return Description{ID: groupID, State: Dead}, ErrNotFound
 	}
 	d := g.summary()
-	d.Members = g.describeMembers(g.state == Stable, true)
+	if g.consumers != nil {
+		d.Members = c.describeConsumers(g.consumers.sorted()...)
+	} else {
+		d.Members = g.describeMembers(g.state == Stable, true)
+	}
 	return d, nil
 }
 
@@ -38,8 +44,12 @@ func (c *Coordinator) delete(g *group, cause Cause) {
 	for _, p := range g.partitions(true) {
 		c.deleteOffset(g, p)
 	}
+	if g.consumers != nil {
+		c.deleteConsumerGroup(g)
+	} else {
+		c.write(kafkafmt.GroupMetadata{Group: g.id, Deleted: true})
+	}
 	g.state = Dead
-	c.store(g)
 	delete(c.groups, g.id)
 	c.account(g)
 	c.emit(g, Event{Kind: GroupDeleted, Cause: cause})

@@ -1,6 +1,8 @@
-// Package group is the group coordinator as a state machine: Kafka's classic rebalance protocol,
-// and committed offsets. A request and the time go in; replies, events and the records for
+// Package group is the group coordinator as a state machine: Kafka's two rebalance protocols, and
+// committed offsets. A request and the time go in; replies, events and the records for
 // __consumer_offsets come out. It has no goroutine, clock or I/O.
+//
+// A group of the classic protocol rebalances all its members together:
 //
 //	Empty ──join──▶ PreparingRebalance ──all have joined──▶ CompletingRebalance
 //	  ▲               │     ▲     ▲                           │      │ the leader
@@ -12,6 +14,12 @@
 //	offsets.go, admin.go         committed offsets; describing and deleting
 //	pending.go                   offsets in an open transaction
 //	records.go                   what is stored, and how a start reads it back
+//
+// In the consumer protocol (KIP-848), the coordinator assigns the partitions, and each member
+// follows at its own pace. Its files are consumer*.go; begin at Coordinator.ConsumerHeartbeat.
+//
+// Differs from Kafka: a group cannot mix the protocols, as with group.consumer.migration.policy set
+// to disabled. An empty group takes the protocol of its next member.
 //
 // Source: GroupMetadataManager, ClassicGroup and OffsetMetadataManager, 4.1.0.
 package group
@@ -48,6 +56,26 @@ var (
 	ErrMaxBytes       = kerr.New(kerr.PolicyViolation, "the groups take too many bytes")
 )
 
+// The errors of the consumer protocol.
+var (
+	ErrHeartbeat   = kerr.New(kerr.InvalidRequest, "invalid heartbeat")
+	ErrRegex       = kerr.New(kerr.InvalidRegularExpression, "invalid topic pattern")
+	ErrStaleEpoch  = kerr.New(kerr.StaleMemberEpoch, "the member is in another epoch")
+	ErrFencedEpoch = kerr.New(kerr.FencedMemberEpoch,
+		"the member is in another epoch; it must give up its partitions and join again")
+	ErrUnreleasedInstance = kerr.New(kerr.UnreleasedInstanceID,
+		"a member with this instance id has not left; stop it, or wait for its session to expire")
+	ErrAssignor = kerr.New(kerr.UnsupportedAssignor,
+		"invalid group.remote.assignor: use uniform or range")
+	ErrCommitVersion = kerr.New(kerr.UnsupportedVersion,
+		"a member of the consumer protocol must commit with version 9 or later")
+	ErrClassicGroup = kerr.New(kerr.GroupIDNotFound, "the group's members use the classic "+
+		"protocol, and mixed groups are not supported; stop them first, or set group.protocol=classic")
+	ErrConsumerGroup = kerr.New(kerr.InconsistentGroupProtocol, "the group's members use the "+
+		"consumer protocol, and mixed groups are not supported; stop them first, or set "+
+		"group.protocol=consumer")
+)
+
 // maxNameBytes leaves room for a member id's suffix in a string of a record.
 const maxNameBytes = 32000
 
@@ -58,6 +86,10 @@ type Config struct {
 	Settings
 	NewMemberID func(prefix string) string // a different one each time
 	Exists      func(Partition) bool
+	Topics      Topics
+
+	// MatchTopics returns the topics whose whole names match. If it is nil, a regex is refused.
+	MatchTopics func(regex string) (names []string, err error)
 
 	// HasFollowers makes a rebalance wait for SettleAssignment.
 	HasFollowers bool
@@ -133,6 +165,15 @@ func (c *Coordinator) checkNewGroup(id string) error {
 	return c.checkBytes(entryBytes + len(id))
 }
 
+// checkGroupSize returns an error if a group with this many members may not have another.
+func (c *Coordinator) checkGroupSize(members int) error {
+	if most := c.cfg.MaxMembers; most > 0 && int64(members) >= most {
+		return ErrGroupFull.WithMsg(fmt.Sprintf("the number of members is at its limit of %d; raise "+
+			"group.max.size", most))
+	}
+	return nil
+}
+
 // checkBytes returns an error if the coordinator may not hold this much more.
 func (c *Coordinator) checkBytes(more int) error {
 	if most := c.cfg.MaxBytes; most > 0 && more > 0 && c.bytes+int64(more) > most {
@@ -151,19 +192,28 @@ func (c *Coordinator) checkMemberBytes(g *group, more int) error {
 	return c.checkBytes(more)
 }
 
-// account notes a group's size and next deadline. Whatever changes a group calls it last.
+// account notes a group's size and next deadline. Whatever changes a group calls it last, except
+// for apply, which knows the one deadline that it has changed.
 func (c *Coordinator) account(g *group) {
+	c.countBytes(g)
+	if c.groups[g.id] == g {
+		ms, _ := c.nextTimeout(g)
+		c.nextMs = min(c.nextMs, ms)
+	}
+}
+
+func (c *Coordinator) countBytes(g *group) {
 	bytes := int64(0)
 	if c.groups[g.id] == g {
 		bytes = int64(g.memberBytes() + g.offsetBytes)
-		ms, _ := c.nextTimeout(g)
-		c.nextMs = min(c.nextMs, ms)
 	}
 	c.bytes, g.accounted = c.bytes+bytes-g.accounted, bytes
 }
 
-func (c *Coordinator) emit(g *group, e Event) {
+// emit adds an event, which lists the given members of the consumer protocol.
+func (c *Coordinator) emit(g *group, e Event, consumers ...*consumer) {
 	e.TimeMs, e.Group = c.nowMs, g.summary()
+	e.Group.Members = c.describeConsumers(consumers...)
 	if e.Kind == GenerationStarted || e.Kind == Assigned {
 		e.Group.Protocol, e.Group.Members = g.protocol, g.describeMembers(true, e.Kind == Assigned)
 	}

@@ -48,9 +48,14 @@ func (c *Coordinator) expire(untilMs int64) {
 type timeout struct {
 	session   *member
 	pendingID string
+	consumer  *consumer
 }
 
 func (c *Coordinator) nextTimeout(g *group) (ms int64, t timeout) {
+	if g.consumers != nil && len(g.consumers.members) > 0 {
+		m := g.consumers.nextTimeout()
+		return m.deadlineMs(), timeout{consumer: m}
+	}
 	ms = never
 	for _, p := range g.pending {
 		if p.expiresMs < ms {
@@ -81,11 +86,17 @@ func (c *Coordinator) idleEndMs(g *group) int64 {
 		since > never-ms {
 		return never
 	}
+	if g.consumers != nil && len(g.offsets) > 0 {
+		// No record says since when such a group is empty, so Kafka counts from the commit.
+		return max(g.lastCommitMs+ms, g.stateMs+min(ms, c.cfg.EmptyRetentionMs))
+	}
 	return since + ms
 }
 
 func (c *Coordinator) timeOut(g *group, t timeout) {
 	switch {
+	case t.consumer != nil:
+		c.timeOutConsumer(g, t.consumer)
 	case t.session != nil && t.session.isNew:
 		c.remove(g, t.session, WaitedTooLong, "")
 		c.endJoinsIfAllCame(g)

@@ -10,7 +10,7 @@ type Event struct {
 
 	Revoked bool // of Rejoined: it has given up partitions that its last assignment lacked
 
-	// Of MemberReconciled: what the member has just given up, and what it has just been given.
+	// Of MemberReconciled and MemberAway: what the member has just given up, and been given.
 	Released, Granted []TopicPartitions
 
 	// The group afterwards. GenerationStarted and Assigned list the members, with Metadata and, for

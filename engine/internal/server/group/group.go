@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"slices"
 	"strings"
+
+	"kaenlog/engine/internal/format/kafkafmt"
 )
 
 // entryBytes is about what a group, member, protocol or offset takes beside its strings.
@@ -22,6 +24,8 @@ type group struct {
 	// phaseEndMs is when the group stops waiting for joins, or else for syncs.
 	phaseEndMs int64
 	first      *firstRebalance // while a group that was Empty waits for joins
+
+	consumers *consumerGroup // nil in the classic protocol; if set, there is no classic member
 
 	offsets      map[Partition]Offset
 	uncommitted  map[Partition][]pendingOffset // in the order of the log
@@ -47,6 +51,19 @@ type member struct {
 type pendingID struct {
 	id        string
 	expiresMs int64
+}
+
+// clearMembership leaves an empty classic group with the same offsets.
+func (g *group) clearMembership() {
+	*g = group{id: g.id, state: Empty, stateMs: g.stateMs, phaseEndMs: never,
+		offsets: g.offsets, uncommitted: g.uncommitted, offsetBytes: g.offsetBytes,
+		lastCommitMs: g.lastCommitMs, accounted: g.accounted}
+}
+
+func (g *group) useConsumerProtocol() {
+	g.clearMembership()
+	g.protocolType = kafkafmt.ConsumerProtocol
+	g.consumers = newConsumerGroup()
 }
 
 func (g *group) member(id string) *member {
@@ -145,6 +162,9 @@ func (g *group) rebalanceTimeoutMs() (ms int64) {
 
 func (g *group) memberBytes() int {
 	n := entryBytes + len(g.id) + len(g.protocolType)
+	if g.consumers != nil {
+		n += g.consumers.bytes
+	}
 	for _, p := range g.pending {
 		n += entryBytes + len(p.id)
 	}
@@ -188,7 +208,11 @@ func (g *group) summary() Description {
 	if g.leader != nil {
 		d.Leader = g.leader.ID
 	}
-	if g.state == Stable {
+	if g.consumers != nil {
+		d.UsesConsumerProtocol = true
+		d.Protocol = g.consumers.assignor()
+		d.TargetEpoch = g.consumers.targetEpoch
+	} else if g.state == Stable {
 		d.Protocol = g.protocol
 	}
 	return d

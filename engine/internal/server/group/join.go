@@ -60,10 +60,17 @@ func (c *Coordinator) groupToJoin(j *Join) (*group, error) {
 			timeoutMs, least, most))
 	case longest > maxNameBytes:
 		return nil, ErrLongName
-	case g != nil:
+	case g != nil && g.consumers == nil:
 		return g, nil
+	case g != nil && g.state != Empty:
+		return nil, ErrConsumerGroup
 	case j.MemberID != "":
 		return nil, ErrUnknownMember
+	case g != nil: // it changes its protocol, and keeps its offsets
+		c.deleteConsumerGroup(g)
+		g.clearMembership()
+		c.store(g)
+		return g, nil
 	}
 	if err := c.checkNewGroup(j.Group); err != nil {
 		return nil, err
@@ -105,9 +112,8 @@ func (c *Coordinator) join(g *group, j *Join) error {
 }
 
 func (c *Coordinator) firstJoin(g *group, j *Join) error {
-	if most := c.cfg.MaxMembers; most > 0 && int64(len(g.members)+len(g.pending)) >= most {
-		return ErrGroupFull.WithMsg(fmt.Sprintf("the number of members is at its limit of %d; raise "+
-			"group.max.size", most))
+	if err := c.checkGroupSize(len(g.members) + len(g.pending)); err != nil {
+		return err
 	}
 	id := c.newMemberID(g, j)
 	if j.InstanceID != "" || !j.RequireMemberID {

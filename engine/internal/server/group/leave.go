@@ -7,6 +7,10 @@ func (c *Coordinator) Leave(groupID string, leavers []Leaver, nowMs int64) error
 		return ErrGroupID
 	}
 	g := c.groups[groupID]
+	if g != nil && g.consumers != nil {
+		c.leaveConsumerGroup(g, leavers)
+		return nil
+	}
 	var why *Event
 	for i := range leavers {
 		l := &leavers[i]

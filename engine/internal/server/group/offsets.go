@@ -69,6 +69,8 @@ func (c *Coordinator) groupToCommit(req *Commit, inTransaction bool) (*group, er
 		return g, nil
 	case inTransaction && !isMember && req.MemberID == "" && req.InstanceID == "":
 		return g, nil // an old producer cannot say which member it works for
+	case g.consumers != nil:
+		return g, g.consumers.checkCommit(req, inTransaction)
 	}
 	m, err := g.current(req.Identity, req.Generation)
 	if err != nil {
@@ -181,6 +183,11 @@ func (c *Coordinator) DeleteOffsets(groupID string, offsets []Offset, nowMs int6
 // subscribedTopics returns the topics that the members read, or false if one's cannot be told.
 func (g *group) subscribedTopics() (map[string]bool, bool) {
 	topics := map[string]bool{}
+	if g.consumers != nil {
+		for name := range g.consumers.topics {
+			topics[name] = true
+		}
+	}
 	for _, m := range g.members {
 		s, ok := kafkafmt.ParseSubscription(m.metadata(g.protocol))
 		if !ok {

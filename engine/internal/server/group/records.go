@@ -30,7 +30,7 @@ func (c *Coordinator) storeAssignment(g *group, assignments map[string][]byte) {
 }
 
 func (g *group) record() kafkafmt.GroupMetadata {
-	stored := kafkafmt.GroupMetadata{Group: g.id, Deleted: g.state == Dead,
+	stored := kafkafmt.GroupMetadata{Group: g.id,
 		ProtocolType: g.protocolType, Protocol: g.protocol, Leader: g.summary().Leader,
 		Generation: g.generation, Timestamp: g.stateMs}
 	for _, m := range g.members {
@@ -109,6 +109,8 @@ func (c *Coordinator) Replay(key, value []byte, belongs func(groupID string) boo
 		c.replayOffset(o)
 	} else if g, ok := kafkafmt.ParseGroupMetadata(key, value); ok && belongs(g.Group) {
 		c.replayGroup(g)
+	} else if r, ok := kafkafmt.ParseConsumerGroupRecord(key, value); ok && belongs(r.Group) {
+		c.replayConsumerRecord(&r)
 	}
 }
 
@@ -148,8 +150,13 @@ func (c *Coordinator) replayGroup(stored kafkafmt.GroupMetadata) {
 	if g == nil {
 		g = c.create(stored.Group)
 	}
-	g.state, g.stateMs, g.generation = Empty, stored.Timestamp, stored.Generation
-	g.protocolType, g.protocol, g.members, g.leader = stored.ProtocolType, stored.Protocol, nil, nil
+	if stored.Deleted {
+		c.replayTombstone(g)
+		return
+	}
+	g.clearMembership()
+	g.stateMs, g.generation = stored.Timestamp, stored.Generation
+	g.protocolType, g.protocol = stored.ProtocolType, stored.Protocol
 	for _, s := range stored.Members {
 		m := &member{Member: Member{ID: s.ID, InstanceID: s.InstanceID, ClientID: s.ClientID,
 			ClientHost: s.ClientHost, Assignment: own(s.Assignment)},
@@ -164,7 +171,14 @@ func (c *Coordinator) replayGroup(stored kafkafmt.GroupMetadata) {
 	if g.state == Stable {
 		g.leader = cmp.Or(g.member(stored.Leader), g.members[0])
 	}
-	if stored.Deleted {
+	c.account(g)
+}
+
+// replayTombstone ends a group's protocol. If the group was deleted, its offsets have gone before.
+// Otherwise they stay for the other protocol.
+func (c *Coordinator) replayTombstone(g *group) {
+	g.clearMembership()
+	if len(g.offsets)+len(g.uncommitted) == 0 {
 		delete(c.groups, g.id)
 	}
 	c.account(g)

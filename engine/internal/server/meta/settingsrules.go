@@ -19,6 +19,11 @@ func (s Settings) Check(g Given) error {
 			itoa(groups.MinSessionTimeoutMs) + ", and group.max.session.timeout.ms is " +
 			itoa(groups.MaxSessionTimeoutMs))
 	}
+	intervalMs, sessionMs := s.Groups.ConsumerHeartbeatIntervalMs, s.Groups.ConsumerSessionTimeoutMs
+	if intervalMs > 0 && intervalMs >= sessionMs {
+		return errors.New("group.consumer.heartbeat.interval.ms is " + itoa(intervalMs) + ", and must " +
+			"be less than group.consumer.session.timeout.ms, which is " + itoa(sessionMs))
+	}
 	if s.LimitsRetention() && !s.Deletes {
 		return errors.New("retention.ms and retention.bytes have no effect with " +
 			"cleanup.policy=compact; use cleanup.policy=compact,delete, or set them on a topic")
