@@ -20,7 +20,7 @@ type GroupChanged struct {
 	Subject  Share // the member concerned, if any
 	Replaced Share // of MemberReplaced: who had the instance id before
 
-	Group Group // afterwards; only GenerationStarted and Assigned list the members
+	Group Group // afterwards; group.Event says which kinds list the members
 }
 
 // Group is a group as the coordinator knows it.
@@ -31,6 +31,8 @@ type Group struct {
 	Protocol   string // the assignor that the members have chosen, where Members are listed
 	Leader     Consumer
 	Members    []Share // by ID
+
+	UsesConsumerProtocol bool // it has no Leader then, and Generation is the group epoch
 }
 
 // Share is a member's entry in a group, with its part of the assignment.
@@ -38,6 +40,14 @@ type Share struct {
 	ID         string // sorts as the member's name does
 	Member     Consumer
 	Partitions []string
+	Reconciliation
+}
+
+// Reconciliation is where the coordinator is taking a member of the consumer protocol.
+type Reconciliation struct {
+	Epoch    int32
+	Target   []string // what it will have when the group is stable
+	Revoking []string // what it has been told to give up, and has not confirmed yet
 }
 
 // CoordinatorRestarted is a power cut and a start. The requests that were waiting are lost.
@@ -53,7 +63,7 @@ type CoordinatorRestarted struct {
 type Membership struct {
 	Member     Consumer
 	State      MemberState
-	Generation int32 // -1 for none
+	Generation int32 // -1 for none; in the consumer protocol, the member epoch
 	Owned      []string
 	Frozen     bool
 	HasRevoked bool // it has given up partitions, and not joined again yet
@@ -65,7 +75,7 @@ type MemberState string
 // The states.
 const (
 	Unjoined MemberState = "unjoined" // it has just started, or knows that it is out
-	InJoin   MemberState = "joining"  // it has sent JoinGroup
+	InJoin   MemberState = "joining"  // it has sent JoinGroup, or a heartbeat that joins
 	InSync   MemberState = "syncing"  // it has sent SyncGroup
 	Stable   MemberState = "stable"
 	Fenced   MemberState = "fenced"
@@ -101,7 +111,7 @@ const (
 
 	// After these two it has no generation, but believes in its partitions until its next poll.
 	PollTimedOut MemberEventKind = "poll-timed-out"   // before its LeaveGroup, if it sends one
-	Dismissed    MemberEventKind = "member-dismissed" // UNKNOWN_MEMBER_ID or ILLEGAL_GENERATION
+	Dismissed    MemberEventKind = "member-dismissed" // its id, generation or epoch is refused
 
 	Joining        MemberEventKind = "member-joining" // before it gives up anything for that
 	Planned        MemberEventKind = "planned"        // the leader has run the assignor
@@ -136,6 +146,13 @@ type (
 		Member     Consumer
 		Generation int32
 		Err        kerr.Code
+	}
+
+	// ConsumerHeartbeat is a Message only if it or its response has news.
+	ConsumerHeartbeat struct {
+		Member Consumer
+		Epoch  int32 // in the request
+		Err    kerr.Code
 	}
 
 	// LeaveGroup is sent on close, and when the poll interval is over.
@@ -187,4 +204,14 @@ type OffsetsRecord struct {
 	IsMarker, Commit bool
 	Offset           kafkafmt.OffsetCommit // zero unless it is a commit
 	Group            Group
+	Consumer         *ConsumerRecord // in place of Group, in the consumer protocol
+}
+
+// ConsumerRecord is one part of a group of the consumer protocol. Its Type says which fields are set.
+type ConsumerRecord struct {
+	Type    kafkafmt.ConsumerRecordType
+	Group   string
+	Deleted bool
+	Topics  []string
+	Share   // in a record without a member, Epoch is the group's or the target's
 }

@@ -29,6 +29,8 @@ const (
 	LeaveGroupAPI   = "LeaveGroup"
 	OffsetFetchAPI  = "OffsetFetch"
 	OffsetCommitAPI = "OffsetCommit"
+
+	ConsumerHeartbeatAPI = "ConsumerGroupHeartbeat"
 )
 
 // Delivery says what happens to one request, and to its response. The zero value delivers both.

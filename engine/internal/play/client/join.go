@@ -201,6 +201,11 @@ func (m *Member) TakeAssignment(assigned []*meta.Partition) (added []*meta.Parti
 		m.JoinReason = event.JoinRevoked
 		m.giveUp(event.Revoked, revoked)
 	}
+	return m.take(assigned)
+}
+
+// take makes the member own an assignment that includes all its partitions, and returns the others.
+func (m *Member) take(assigned []*meta.Partition) (added []*meta.Partition) {
 	kept := m.Owned
 	added = Without(assigned, kept)
 	m.Owned = assigned

@@ -10,6 +10,7 @@ import (
 
 // Member is a Consumer in a group. Its fields are what it believes, which may be out of date. This
 // file has its heartbeats and the ways in which it ends, and join.go has its part in a rebalance.
+// A ConsumerMember replaces those requests with the consumer protocol's.
 //
 // Source: ConsumerCoordinator and AbstractCoordinator, 4.1.0.
 type Member struct {
@@ -168,6 +169,10 @@ func (m *Member) Crash() {
 // Close gives up the member's partitions and leaves the group, unless the member has ended. The
 // caller sends any auto-commit first.
 func (m *Member) Close() {
+	m.closeWith(func() { m.leave(event.LeaveGroup{Member: m.Self()}) })
+}
+
+func (m *Member) closeWith(leave func()) {
 	if m.Ended() {
 		return
 	}
@@ -176,7 +181,7 @@ func (m *Member) Close() {
 	} else {
 		m.giveUp(event.PartitionsLost, m.Owned)
 	}
-	m.leave(event.LeaveGroup{Member: m.Self()})
+	leave()
 	m.end(event.Closed, event.MemberEvent{Kind: event.MemberClosed})
 }
 

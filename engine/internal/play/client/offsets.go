@@ -26,6 +26,7 @@ func (c *Consumer) FetchCommitted(partitions []*meta.Partition,
 	done func([]CommittedOffset, kerr.Code)) {
 	body := event.OffsetFetch{Group: c.Group, Partitions: sim.PartitionNames(partitions)}
 	found := make([]CommittedOffset, len(partitions))
+	checkEpoch := c.epochCheck()
 	x := c.newExchange(OffsetFetchAPI)
 	x.serve = func(at *sim.Coordinator) {
 		x.reportRequest(body)
@@ -33,7 +34,7 @@ func (c *Consumer) FetchCommitted(partitions []*meta.Partition,
 			for i, p := range partitions {
 				found[i] = c.lookUpOffset(at, p)
 			}
-			return nil
+			return checkEpoch(at)
 		}
 		x.carryOut(at, request, func(code kerr.Code) {
 			for _, committed := range found {
@@ -55,6 +56,16 @@ func (c *Consumer) FetchCommitted(partitions []*meta.Partition,
 		}
 	}
 	c.mode.Send(x)
+}
+
+// epochCheck returns the coordinator's check of the member epoch that a request sent now carries.
+// Only a member of the consumer protocol has one.
+func (c *Consumer) epochCheck() func(*sim.Coordinator) error {
+	if !c.Settings.UsesConsumerProtocol || c.Member.Generation < 0 {
+		return func(*sim.Coordinator) error { return nil }
+	}
+	id, epoch := c.Member.ID, c.Member.Generation
+	return func(at *sim.Coordinator) error { return at.Groups().CheckOffsetFetch(c.Group, &id, epoch) }
 }
 
 func (c *Consumer) lookUpOffset(at *sim.Coordinator, p *meta.Partition) CommittedOffset {
@@ -88,6 +99,7 @@ func (c *Consumer) NewCommit(partitions []*meta.Partition, isAuto bool) Commit {
 	if c.IsMember {
 		req.Identity = c.Member.Identity()
 		req.Generation = c.Member.Generation
+		req.ReportsMissingGroup = c.Settings.UsesConsumerProtocol
 	}
 	e := event.Commit{
 		Consumer:   c.Self(),
@@ -147,6 +159,9 @@ func (c *Consumer) skipIfUnchanged(at *sim.Coordinator, req *group.Commit) bool 
 	}
 	if !c.IsMember { // nothing but its commits keeps such a consumer's offsets from expiring
 		return c.cluster.Metadata().Settings.Groups.OffsetsRetentionMs == 0
+	}
+	if c.Settings.UsesConsumerProtocol { // a commit does not renew its session
+		return at.Groups().CheckOffsetFetch(c.Group, &req.MemberID, req.Generation) == nil
 	}
 	code := kerr.CodeOf(at.Groups().Heartbeat(req.Identity, req.Generation))
 	return code == kerr.None || code == kerr.RebalanceInProgress

@@ -182,7 +182,7 @@ func (k *brokerLink) endCalls() {
 // checkSession gives up a coordinator that has accepted no heartbeat for session.timeout.ms.
 func (k *brokerLink) checkSession() {
 	l := k.loop
-	if k.coordinator == nil || !l.IsMember || !l.Member.InGeneration() {
+	if k.coordinator == nil || !l.membership.watchesSession() {
 		return
 	}
 	if l.wakeup.dueOrSchedule(k.heardMs + l.Settings.SessionTimeoutMs) {

@@ -12,7 +12,7 @@ import (
 // This file has the part of a Loop that commits its positions.
 
 // awaitedCommit is a commit that the consumer retries until a deadline: the application's own, or
-// the auto-commit before a join.
+// the auto-commit before a join or a reconciliation.
 type awaitedCommit struct {
 	startMs    int64
 	deadlineMs int64
@@ -32,7 +32,7 @@ func (l *Loop) commitSync() (progressed bool) {
 		return false
 	}
 	l.attemptCommit(apiTimeoutMs)
-	outcome, progressed := l.endAttempt()
+	outcome, progressed := l.endAttempt(fault.Retriable)
 	l.needsCommit = l.awaited != nil
 	l.reportBlocking()
 	if l.needsCommit || outcome == kerr.None {
@@ -41,7 +41,8 @@ func (l *Loop) commitSync() (progressed bool) {
 
 	caught := event.ConsumerThrew{Consumer: l.Self(), Err: outcome}
 	switch {
-	case outcome == kerr.UnknownMemberID || outcome == kerr.IllegalGeneration:
+	case outcome == kerr.UnknownMemberID, outcome == kerr.IllegalGeneration,
+		l.membership.isStale(outcome):
 		caught.Exception = event.CommitFailedException
 	case outcome == kerr.RebalanceInProgress:
 		caught.Exception = event.RebalanceInProgressException
@@ -85,7 +86,7 @@ func (l *Loop) attemptCommit(timeoutMs int64) (sent bool) {
 
 // endAttempt returns the outcome of that attempt, or false while the consumer has to wait for it.
 // It blocks the application for any delay and back-off, and clears awaited unless a retry follows.
-func (l *Loop) endAttempt() (outcome kerr.Code, hasEnded bool) {
+func (l *Loop) endAttempt(isRetriable func(kerr.Code) bool) (outcome kerr.Code, hasEnded bool) {
 	commit := l.awaited
 	outcome = commit.outcome
 	if !commit.hasOutcome {
@@ -98,7 +99,7 @@ func (l *Loop) endAttempt() (outcome kerr.Code, hasEnded bool) {
 	l.blockedUntilMs = l.coordinatorReadyMs
 	commit.isAttempted = false
 	commit.hasOutcome = false
-	if !fault.Retriable(outcome) || l.cluster.NowMs() >= commit.deadlineMs {
+	if !isRetriable(outcome) || l.cluster.NowMs() >= commit.deadlineMs {
 		l.awaited = nil
 	}
 	return outcome, true
@@ -110,8 +111,7 @@ func (l *Loop) isWaitingForCommit() bool { return l.awaited != nil && l.awaited.
 // autoCommitIfDue sends the periodic auto-commit, for which the application does not wait. It
 // reports whether that has failed at once.
 func (l *Loop) autoCommitIfDue() (hasFailed bool) {
-	isRebalancing := l.IsMember && l.Member.JoinReason != ""
-	if !l.AutoCommit || isRebalancing || !l.mayAskCoordinator() {
+	if !l.AutoCommit || !l.membership.mayAutoCommit() || !l.mayAskCoordinator() {
 		return false
 	}
 	nowMs := l.cluster.NowMs()
@@ -143,24 +143,18 @@ func (l *Loop) sendAutoCommit() (hasFailed bool) {
 // commitAll commits all the consumer's positions, and reports whether that has needed a request.
 // done gets the outcome, before commitAll returns or in a later turn.
 func (l *Loop) commitAll(done func(kerr.Code)) (sent bool) {
-	commit := l.newCommit()
-	m := l.Member
-	outcome := kerr.None
-	send := len(commit.Request.Offsets) > 0
-	if l.IsMember {
-		outcome, send = m.CheckCommit(commit, m.State == event.Stable || m.HasSynced())
-	}
-	if !send {
-		done(outcome)
+	return l.membership.commit(l.newCommit(), done)
+}
+
+// sendCommit sends a commit, unless it is empty. It reports and calls done as commitAll does.
+func (l *Loop) sendCommit(commit client.Commit, done func(kerr.Code)) (sent bool) {
+	if len(commit.Request.Offsets) == 0 {
+		done(kerr.None)
 		return false
 	}
-	generation := commit.Request.Generation
 	l.SendCommit(commit, func(outcome kerr.Code, wasSkipped bool) {
 		if !wasSkipped {
 			l.cluster.Spend(sim.WriteOperations)
-		}
-		if l.IsMember && m.IsStillIn(generation) {
-			m.HandleError(outcome)
 		}
 		done(outcome)
 	})

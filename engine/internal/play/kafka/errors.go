@@ -11,6 +11,7 @@ import (
 // Package kerr lacks these codes, because only a fault rule causes them.
 const (
 	replicaNotAvailable        kerr.Code = 9
+	coordinatorLoadInProgress  kerr.Code = 14
 	clusterAuthorizationFailed kerr.Code = 31
 	listenerNotFound           kerr.Code = 72
 	inconsistentTopicID        kerr.Code = 103

@@ -32,7 +32,7 @@ func newFetcher(l *Loop) *fetcher { return &fetcher{loop: l, isFetching: map[*Br
 // Source: AbstractFetch.prepareFetchRequests and OffsetFetcher, 4.1.0.
 func (f *fetcher) sendRequests() {
 	l := f.loop
-	mayQuery := l.mayUpdatePositions()
+	mayQuery := l.membership.mayUpdatePositions()
 	for _, to := range l.cluster.brokers {
 		mayFetch := !f.isFetching[to] && !f.hasBufferedFor(to)
 		var validations, resets, fetches []*meta.Partition
@@ -47,7 +47,7 @@ func (f *fetcher) sendRequests() {
 				resets = append(resets, p)
 			case c.needsValidation:
 				validations = append(validations, p)
-			case mayFetch:
+			case mayFetch && l.membership.mayFetch(p):
 				fetches = append(fetches, p)
 			}
 		}
@@ -78,7 +78,8 @@ func (f *fetcher) hasRecords() bool {
 
 func (f *fetcher) isObsolete(part *fetchPart) bool {
 	l := f.loop
-	return !l.cursors[part.partition].isValid() || part.Offset != l.Positions[part.partition]
+	p := part.partition
+	return !l.cursors[p].isValid() || part.Offset != l.Positions[p] || !l.membership.mayFetch(p)
 }
 
 // sendQuery sends one request for resets or for validations, if the broker is ready.

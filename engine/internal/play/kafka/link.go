@@ -57,12 +57,17 @@ func (l *Loop) deliveryUnder(hits fault.Hits) client.Delivery {
 	return d
 }
 
+// isRetriable reports whether the consumer repeats a request that it has sent by itself.
+func (l *Loop) isRetriable(outcome kerr.Code) bool {
+	return fault.Retriable(outcome) || l.membership.isStale(outcome)
+}
+
 // pauseAfter holds up the consumer's next requests to the coordinator, for a delay and any back-off
 // that an outcome needs.
 func (l *Loop) pauseAfter(outcome kerr.Code, hadFault bool, delayMs int64) {
 	// A member fixes an error about its membership by joining again at once. Any other error would
 	// repeat itself, so the consumer backs off.
-	if outcome != kerr.None && (hadFault || !l.IsMember || fault.Retriable(outcome)) {
+	if outcome != kerr.None && (hadFault || !l.IsMember || l.isRetriable(outcome)) {
 		delayMs += consumerBackoffMs
 	}
 	l.coordinatorReadyMs = max(l.coordinatorReadyMs, l.cluster.NowMs()+delayMs)

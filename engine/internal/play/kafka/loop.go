@@ -40,6 +40,7 @@ type Loop struct {
 
 	// The application.
 	isInPoll         bool // it has no records, and waits for some
+	polls            int  // how often it has come back to poll after a poll with records
 	pollStartMs      int64
 	blockedUntilMs   int64 // until then, it waits for the coordinator
 	workDone         int64 // on the records that are still in Polled: see workPerRecord
@@ -56,12 +57,11 @@ type Loop struct {
 	cursors      map[*meta.Partition]*cursor
 
 	// Its requests to the coordinator: see membership.go and commit.go.
-	coordinatorReadyMs int64 // until then, a delayed response or a back-off holds them up
-	nextHeartbeatMs    int64
+	membership         membership
+	coordinatorReadyMs int64          // until then, a delayed response or a back-off holds them up
 	needsCommit        bool           // the application has yet to commit the records of its last poll
 	awaited            *awaitedCommit // or nil
 	isBlockedInCommit  bool           // as last reported
-	askedMs            int64          // when a poll last sent a request for a rebalance
 	offsetFetch        *offsetFetch   // from the request until a poll has handled its outcome
 }
 
@@ -69,6 +69,7 @@ type Loop struct {
 func (c *Cluster) NewLoop(e event.ConsumerStarted) (*Loop, error) {
 	l := &Loop{cluster: c, wakeup: wakeup{cluster: c}, cursors: map[*meta.Partition]*cursor{}}
 	l.Consumer = c.clients.StartConsumer(e, clientMode{l})
+	l.membership = newMembership(l)
 	l.errorHandler = newErrorHandler(l)
 	l.fetcher = newFetcher(l)
 	l.timer = c.NewTimer(sim.GroupsTurn, l.runTurn)
@@ -126,9 +127,7 @@ func (l *Loop) Close() error {
 	if !isFenced && (l.AutoCommit || l.isWaitingForCommit()) {
 		l.commitAll(func(kerr.Code) {})
 	}
-	if l.IsMember {
-		l.Member.Close()
-	}
+	l.membership.leave()
 	l.cluster.Emit(nil, event.ConsumerExited{Consumer: l.Self()})
 	return l.link.endTurn()
 }
@@ -180,7 +179,7 @@ func (l *Loop) runTurn() error {
 	l.wakeup.reset()
 	l.accountForTime()
 	l.link.beginTurn()
-	l.runHeartbeatThread()
+	l.membership.runBackground()
 	for l.wakeup.dueOrSchedule(l.blockedUntilMs) {
 		progressed := l.stepApplication()
 		if !progressed || l.cluster.Exhausted() {
@@ -191,7 +190,7 @@ func (l *Loop) runTurn() error {
 		l.cluster.Emit(l.thrownPartition, l.thrown)
 		return l.Close()
 	}
-	l.runHeartbeatThread() // a poll may have moved the thread's deadlines
+	l.membership.runBackground() // a poll may have moved the thread's deadlines
 	l.timer.Set(l.wakeup.atMs)
 	return l.link.endTurn()
 }
@@ -251,6 +250,7 @@ func (l *Loop) processRecords() (progressed bool) {
 // changed what the earlier stages have to do, the pass ends there and the next begins at the top.
 func (l *Loop) poll() (progressed bool) {
 	if !l.isInPoll {
+		l.polls++
 		l.pollStartMs = l.cluster.NowMs()
 	}
 	l.isInPoll = true
@@ -260,11 +260,9 @@ func (l *Loop) poll() (progressed bool) {
 	if l.thrown.Fatal {
 		return true
 	}
-	if l.IsMember {
-		progressed = l.stepRebalance()
-		if progressed || l.isAboutToRevoke() || l.searchesFirst() {
-			return progressed
-		}
+	progressed, mayRead := l.membership.stepInPoll()
+	if !mayRead {
+		return progressed
 	}
 	hasFailed := l.autoCommitIfDue()
 	if hasFailed {

@@ -1,13 +1,54 @@
 package kafka
 
 import (
-	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/fault"
-	"kaenlog/engine/internal/play/assignor"
+	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 )
 
-// This file has the part of a Loop that is a member of a group.
+// membership is the part of a Loop that depends on its group's protocol: classicProtocol,
+// consumerProtocol or standalone.
+type membership interface {
+	// runBackground does what needs no poll, such as heartbeats.
+	runBackground()
+
+	// stepInPoll takes a poll's next step towards an assignment, if it has one. Unless mayRead is
+	// set, this pass through the poll ends there.
+	stepInPoll() (progressed, mayRead bool)
+
+	// mayUpdatePositions reports whether a poll gets as far as asking for positions, or validating
+	// them with a new leader.
+	mayUpdatePositions() bool
+
+	// mayFetch reports whether the consumer takes more records of a partition that it owns.
+	mayFetch(p *meta.Partition) bool
+
+	// mayAutoCommit reports whether a periodic auto-commit that is due goes out.
+	mayAutoCommit() bool
+
+	// commit is Loop.sendCommit, with whatever the protocol does before and after it.
+	commit(commit client.Commit, done func(kerr.Code)) (sent bool)
+
+	// isStale reports whether a request has failed only because the member has a newer epoch.
+	isStale(outcome kerr.Code) bool
+
+	// watchesSession reports whether the consumer gives up a coordinator that has accepted no
+	// heartbeat for session.timeout.ms.
+	watchesSession() bool
+
+	// leave is called when the consumer closes, after its last commit.
+	leave()
+}
+
+func newMembership(l *Loop) membership {
+	switch {
+	case !l.IsMember:
+		return standalone{l}
+	case l.Settings.UsesConsumerProtocol:
+		return &consumerProtocol{Loop: l, member: client.NewConsumerMember(l.Member)}
+	}
+	return &classicProtocol{Loop: l}
+}
 
 // SetFrozen pauses the process of a member, or lets it continue.
 func (l *Loop) SetFrozen(frozen bool) {
@@ -15,152 +56,18 @@ func (l *Loop) SetFrozen(frozen bool) {
 	l.Member.SetFrozen(frozen)
 }
 
-// runHeartbeatThread sends the heartbeats that are due. It leaves the group if the application has
-// not polled for max.poll.interval.ms.
-//
-// Source: AbstractCoordinator.HeartbeatThread, 4.1.0.
-func (l *Loop) runHeartbeatThread() {
-	for l.IsMember && l.Member.InGeneration() && l.link.readyOrFind() {
-		heartbeatMs := max(l.nextHeartbeatMs, l.coordinatorReadyMs)
-		switch {
-		case !l.isInPoll && l.wakeup.dueOrSchedule(l.Member.PollDeadlineMs()):
-			l.Member.LeaveAtPollDeadline()
-		case l.wakeup.dueOrSchedule(heartbeatMs):
-			l.sendHeartbeat()
-		default:
-			return
-		}
-	}
+// standalone implements membership for a consumer that chooses its own partitions.
+type standalone struct{ loop *Loop }
+
+func (s standalone) commit(commit client.Commit, done func(kerr.Code)) (sent bool) {
+	return s.loop.sendCommit(commit, done)
 }
 
-func (l *Loop) sendHeartbeat() {
-	l.nextHeartbeatMs = l.cluster.NowMs() + l.Settings.HeartbeatIntervalMs
-	l.Member.Heartbeat(l.handleHeartbeat)
-}
-
-func (l *Loop) handleHeartbeat(outcome kerr.Code) {
-	handled := l.Member.HandleError(outcome)
-	if !handled {
-		l.nextHeartbeatMs = l.cluster.NowMs() + consumerBackoffMs
-	}
-	// The extra millisecond lets other requests go first, so that heartbeats cannot starve them.
-	l.nextHeartbeatMs = max(l.nextHeartbeatMs, l.coordinatorReadyMs+1)
-	l.network.scheduleTurn()
-}
-
-// stepRebalance takes the member's next step towards an assignment, if it has one to take.
-func (l *Loop) stepRebalance() (progressed bool) {
-	m := l.Member
-	m.NoticeNewPartitions(l.partitionCount)
-	if m.State == event.Fenced {
-		l.throwFor(nil, kerr.FencedInstanceID)
-		return true
-	}
-	if !l.mayAskCoordinator() || l.returnsRecordsFirst() {
-		return false
-	}
-	if m.MustJoin() {
-		return l.join()
-	}
-	return l.handleGroupResponse()
-}
-
-// returnsRecordsFirst reports whether this poll has sent a request for a rebalance, and has
-// buffered records. It returns them instead of waiting for the response, so each round trip of a
-// cooperative rebalance costs the time for one poll's records. That is nothing if the work takes no
-// time.
-//
-// Source: ClassicKafkaConsumer.poll, which joins with a timeout of 0, 4.1.0.
-func (l *Loop) returnsRecordsFirst() bool {
-	return l.askedMs == l.cluster.NowMs() && l.Settings.Rate != event.AtOnce &&
-		assignor.IsCooperative(l.Settings.Assignor) && l.fetcher.hasRecords()
-}
-
-// searchesFirst reports whether the poll is looking for the coordinator. It returns records only
-// when it has found one, or its timeout has passed.
-//
-// Source: ConsumerCoordinator.coordinatorUnknownAndUnreadySync, 4.1.0.
-func (l *Loop) searchesFirst() bool {
-	return l.link.isLost() && !l.wakeup.dueOrSchedule(l.pollStartMs+pollTimeoutMs)
-}
-
-// isAboutToRevoke reports whether an eager member waits for the auto-commit before its join. It
-// takes no more records then, since that commit would not cover them.
-//
-// Source: ConsumerCoordinator.maybeMarkPartitionsPendingRevocation, 4.1.0.
-func (l *Loop) isAboutToRevoke() bool {
-	return l.isWaitingForCommit() && !assignor.IsCooperative(l.Settings.Assignor)
-}
-
-// join sends JoinGroup, after an auto-commit for the partitions that the member may lose. If that
-// commit is not over, a later poll calls join again.
-func (l *Loop) join() (progressed bool) {
-	m := l.Member
-	reason := m.JoinReason
-	if l.awaited == nil {
-		m.AnnounceJoin()
-	}
-	if !m.IsPrepared() {
-		if l.AutoCommit {
-			progressed = l.commitBeforeJoin()
-			if l.awaited != nil {
-				return progressed
-			}
-		}
-		m.PrepareJoin()
-	}
-	l.askedMs = l.cluster.NowMs()
-	m.SendJoin(reason)
-	return true
-}
-
-// commitBeforeJoin takes the next step of that auto-commit, which is over once awaited is nil.
-//
-// Source: ConsumerCoordinator.onJoinPrepare, 4.1.0.
-func (l *Loop) commitBeforeJoin() (progressed bool) {
-	sent := l.attemptCommit(l.Settings.MaxPollIntervalMs)
-	if sent {
-		l.askedMs = l.cluster.NowMs()
-	}
-	if l.Member.Ended() || l.returnsRecordsFirst() {
-		return true
-	}
-	_, progressed = l.endAttempt()
-	return progressed
-}
-
-// handleGroupResponse acts on the response to a JoinGroup or a SyncGroup. It reports whether there
-// was one.
-func (l *Loop) handleGroupResponse() bool {
-	m := l.Member
-	response := m.Receive()
-	switch {
-	case response == nil:
-		return false
-	case response.Err != kerr.None:
-		handled := m.HandleError(response.Err)
-		if !handled && !fault.Retriable(response.Err) && response.Err != kerr.MemberIDRequired {
-			l.throwFor(nil, response.Err)
-		}
-	case response.Joined != nil:
-		l.nextHeartbeatMs = l.cluster.NowMs() + l.Settings.HeartbeatIntervalMs
-		l.askedMs = l.cluster.NowMs()
-		m.SendSync(response.Joined, l.partitionCount)
-	case m.State == event.InSync: // or else it has left the group while the application was working
-		m.TakeAssignment(response.Assigned) // the rest of the poll finds the positions
-	}
-	return true
-}
-
-// partitionCount is a client.PartitionCounter.
-//
-// Differs from Kafka: the member does not wait for metadata that it lacks.
-func (l *Loop) partitionCount(topic string) int {
-	if topic == l.Topic {
-		known := l.metadata.useTopic(topic)
-		if known != nil {
-			return len(known)
-		}
-	}
-	return len(l.cluster.Metadata().Topic(topic).Partitions())
-}
+func (standalone) runBackground()                         {}
+func (standalone) stepInPoll() (progressed, mayRead bool) { return false, true }
+func (standalone) mayUpdatePositions() bool               { return true }
+func (standalone) mayFetch(*meta.Partition) bool          { return true }
+func (standalone) mayAutoCommit() bool                    { return true }
+func (standalone) isStale(kerr.Code) bool                 { return false }
+func (standalone) watchesSession() bool                   { return false }
+func (standalone) leave()                                 {}

@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
@@ -134,24 +133,11 @@ func (l *Loop) updatePositions() (progressed bool) {
 	case fetch != nil && fetch.hasEnded:
 		l.initPositions()
 		return true
-	case fetch == nil && missing != nil && l.mayUpdatePositions() && l.mayAskCoordinator():
+	case fetch == nil && missing != nil && l.membership.mayUpdatePositions() && l.mayAskCoordinator():
 		l.fetchOffsets(missing)
 		return true
 	}
 	return false
-}
-
-// mayUpdatePositions reports whether a poll gets as far as asking for positions, or validating them
-// with a new leader. A member's does not without a coordinator, or during a rebalance.
-//
-// Source: ClassicKafkaConsumer.updateAssignmentMetadataIfNeeded, 4.1.0.
-//
-// Differs from Kafka: it always does with a coordinator outside the brokers, as released.
-func (l *Loop) mayUpdatePositions() bool {
-	if !l.IsMember || !l.cluster.HostsGroups() {
-		return true
-	}
-	return !l.link.isLost() && l.Member.JoinReason == ""
 }
 
 // offsetFetch is an OffsetFetch request, and then its outcome.
@@ -182,7 +168,7 @@ func (l *Loop) fetchOffsets(partitions []*meta.Partition) {
 func (l *Loop) initPositions() {
 	fetch := l.offsetFetch
 	l.offsetFetch = nil
-	if fetch.outcome != kerr.None && !fault.Retriable(fetch.outcome) {
+	if fetch.outcome != kerr.None && !l.isRetriable(fetch.outcome) {
 		l.throwFor(nil, fetch.outcome)
 	}
 	for _, committed := range fetch.offsets {

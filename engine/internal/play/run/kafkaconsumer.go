@@ -13,8 +13,9 @@ import (
 )
 
 var (
-	errHeartbeat = message{"heartbeat.interval.ms must be below session.timeout.ms, which is {0}",
-		"heartbeat.interval.ms ต้องน้อยกว่า session.timeout.ms ซึ่งเท่ากับ {0}"}
+	errHeartbeat = message{
+		"{1}heartbeat.interval.ms must be below {1}session.timeout.ms, which is {0}",
+		"{1}heartbeat.interval.ms ต้องน้อยกว่า {1}session.timeout.ms ซึ่งเท่ากับ {0}"}
 	errIsBroker = message{"{0} is a broker: use stop, kill, crash or isolate",
 		"{0} เป็น broker ให้ใช้ stop, kill, crash หรือ isolate"}
 	errLoopEnded = message{"{0} has stopped: start it again with consumer {0}",
@@ -66,7 +67,11 @@ func (s *kafkaMode) loopSettings(c *command) event.LoopSettings {
 func (s *kafkaMode) canStartLoop(c *command, at *model.Log) *Error {
 	settings := s.loopSettings(c)
 	if settings.HeartbeatIntervalMs >= settings.SessionTimeoutMs {
-		return s.impossible(c, errHeartbeat, itoa(settings.SessionTimeoutMs))
+		prefix := ""
+		if settings.UsesConsumerProtocol {
+			prefix = "group.consumer."
+		}
+		return s.impossible(c, errHeartbeat, itoa(settings.SessionTimeoutMs), prefix)
 	}
 	deadLetterTopic := at.Partition.Topic.Name + event.DeadLetterSuffix
 	if settings.OnError == event.DeadLetterOnError && s.model.Topic(deadLetterTopic) == nil {

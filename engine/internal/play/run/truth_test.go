@@ -177,9 +177,10 @@ func (d *differences) ofGroup(s *Session, name string, g *model.Group) {
 		got.Leader = g.Leader.Consumer
 	}
 	for _, l := range g.Members() {
-		got.Members = append(got.Members,
-			event.Share{ID: l.ID, Member: l.Member.Consumer, Partitions: l.Partitions})
+		got.Members = append(got.Members, event.Share{ID: l.ID, Member: l.Member.Consumer,
+			Partitions: l.Partitions, Reconciliation: l.Reconciliation})
 	}
+	got.UsesConsumerProtocol = g.UsesConsumerProtocol
 	got.Protocol = want.Protocol
 	d.compare(name, "group", got, want)
 	if !isReplicated {

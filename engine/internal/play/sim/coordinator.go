@@ -54,9 +54,13 @@ func (c *Cluster) StartCoordinator() (*Coordinator, error) {
 }
 
 func (c *Coordinator) open() (err error) {
+	hooks := broker.GroupHooks{
+		Observe:     c.observe,
+		NewMemberID: c.cluster.members.newID,
+		Topics:      broker.TopicsOf(c.cluster.metadata),
+	}
 	c.core, err = broker.OpenCoordinator(vfs.FromHackpad(c.disk, vfs.Options{Durable: true}),
-		c.cluster.NowMs, c.cluster.metadata.Settings.Groups,
-		broker.GroupHooks{Observe: c.observe, NewMemberID: c.cluster.members.newID})
+		c.cluster.NowMs, c.cluster.metadata.Settings.Groups, hooks)
 	if err == nil && c.txns != nil {
 		err = c.openTransactions()
 	}
@@ -127,6 +131,14 @@ func (c *Coordinator) Join(who event.Consumer, req *group.Join) (newID string) {
 	return members.latest
 }
 
+// ConsumerHeartbeat passes on a consumer's ConsumerGroupHeartbeat.
+func (c *Coordinator) ConsumerHeartbeat(
+	req *group.ConsumerHeartbeat,
+) (group.ConsumerHeartbeatResult, error) {
+	c.addGroup(req.Group)
+	return c.core.ConsumerHeartbeat(req)
+}
+
 func (c *Coordinator) addGroup(name string) {
 	if !slices.Contains(c.groups, name) {
 		c.groups = append(c.groups, name)
@@ -160,6 +172,8 @@ func (c *Coordinator) describe(d group.Description) event.Group {
 		Protocol:   d.Protocol,
 		Leader:     c.cluster.members.owners[d.Leader],
 		Members:    c.cluster.Shares(d.Members),
+
+		UsesConsumerProtocol: d.UsesConsumerProtocol,
 	}
 }
 
@@ -210,6 +224,8 @@ func (c *Coordinator) Records() (all []event.OffsetsRecord, _ error) {
 			}
 			found.Group = event.Group{Name: g.Group, Generation: g.Generation}
 			found.Group.Members = c.cluster.Shares(members)
+		} else if part, ok := kafkafmt.ParseConsumerGroupRecord(r.Key, r.Value); ok {
+			found.Consumer = c.cluster.describeRecord(part)
 		}
 		all = append(all, found)
 	}

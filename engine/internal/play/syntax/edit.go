@@ -67,13 +67,13 @@ func (l Line) Comment() string {
 
 // Without returns the text of a line that parses, without the words that give a setting, a switch
 // such as --idempotent, or an option and its value.
-func (l Line) Without(name string) string {
+func (l Line) Without(names ...string) string {
 	text := []rune(l.Text)
 	for _, v := range slices.Backward(l.Command.Values) {
-		if v.name == name {
+		if slices.Contains(names, v.name) {
 			from, to := l.span(v.Column)
 			before, _ := l.span(from) // the previous word may be the option's name
-			if strings.EqualFold(strings.TrimSpace(string(text[before:from])), name) {
+			if strings.EqualFold(strings.TrimSpace(string(text[before:from])), v.name) {
 				from = before
 			}
 			text = slices.Delete(text, from, to)

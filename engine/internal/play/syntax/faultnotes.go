@@ -39,6 +39,9 @@ var (
 		" และ rule ไม่มีผลกับ follower ถ้าจะตัด follower ให้ใช้ isolate"}
 )
 
+// consumerMember is the kind of a name with group.protocol=consumer. A "member" is a classic one.
+const consumerMember = "consumer-member"
+
 // introduced is a name that a line brings into a script.
 type introduced struct{ kind, name string }
 
@@ -59,7 +62,9 @@ func (p *Parser) introduce(c *Command) {
 	case "consumer":
 		add("consumer", name)
 		add("group", cmp.Or(c.Get(groupOption.name).Text, name)) // it commits under its own name
-		if c.Has(groupOption.name) {
+		if c.UsesConsumerProtocol() {
+			add(consumerMember, name)
+		} else if c.Has(groupOption.name) {
 			add("member", name)
 		}
 		if c.Get(onErrorOption.name).Text == string(event.DeadLetterOnError) {
@@ -93,6 +98,8 @@ func sendersOf(api string) []string {
 		return []string{"producer"}
 	case "JoinGroup", "SyncGroup", "Heartbeat", "LeaveGroup":
 		return []string{"member"}
+	case "ConsumerGroupHeartbeat":
+		return []string{consumerMember}
 	}
 	return []string{"consumer"}
 }
@@ -141,7 +148,11 @@ func (p *Parser) whyNoClient(rule fault.Rule) string {
 		return ""
 	case is("producer"):
 		return p.say(noteWrongRole, rule.Client, "producer", rule.API)
-	case is("consumer") && kinds[0] == "member":
+	case is(consumerMember) && kinds[0] == "member":
+		return p.say(noteWrongRole, rule.Client, p.roleName(consumerMember), rule.API)
+	case is("member") && kinds[0] == consumerMember:
+		return p.say(noteWrongRole, rule.Client, p.say(memberWith, "classic"), rule.API)
+	case is("consumer") && (kinds[0] == "member" || kinds[0] == consumerMember):
 		return p.say(noteWrongRole, rule.Client, p.say(loneConsumer), rule.API)
 	case is("consumer"):
 		return p.say(noteWrongRole, rule.Client, "consumer", rule.API)
@@ -156,10 +167,16 @@ func (p *Parser) whyNoClient(rule fault.Rule) string {
 var (
 	loneConsumer = message{"consumer without --group", "consumer ที่ไม่มี --group"}
 	groupMember  = message{"consumer with --group", "consumer ที่มี --group"}
+	memberWith   = message{"member with group.protocol={0}", "member ที่ใช้ group.protocol={0}"}
 )
 
 func (p *Parser) roleName(kind string) string {
-	if kind == "member" {
+	switch {
+	case kind == consumerMember:
+		return p.say(memberWith, "consumer")
+	case kind == "member" && p.namesOf(consumerMember) != nil:
+		return p.say(memberWith, "classic")
+	case kind == "member":
 		return p.say(groupMember)
 	}
 	return kind

@@ -1,6 +1,11 @@
 package syntax
 
-import "kaenlog/engine/internal/text/option"
+import (
+	"maps"
+	"slices"
+
+	"kaenlog/engine/internal/text/option"
+)
 
 // The settings with which a member chooses its group's protocol.
 const (
@@ -18,7 +23,13 @@ var classicOnly = map[string]string{
 	"partition.assignment.strategy": RemoteAssignor + "=uniform|range",
 }
 
+// ClassicOnlySettings returns the names of those settings.
+func ClassicOnlySettings() []string { return slices.Sorted(maps.Keys(classicOnly)) }
+
 var (
+	noteClassicOnly = message{
+		"{0} in config applies only to classic members; for this one, write {1}",
+		"{0} ใน config มีผลกับ member แบบ classic เท่านั้น สำหรับตัวนี้ให้เขียน {1}"}
 	errClassicOnly = message{
 		"{0} cannot be set with group.protocol=consumer; remove it, or write {1}",
 		"ตั้ง {0} ร่วมกับ group.protocol=consumer ไม่ได้ ให้ลบออก หรือเขียน {1} แทน"}
@@ -52,4 +63,15 @@ func checkProtocol(p *Parser, c *Command) *Error {
 		}
 	}
 	return nil
+}
+
+// protocolNotes points out the settings of config that do not reach a member.
+func (p *Parser) protocolNotes(c *Command) (notes []Note) {
+	for _, v := range p.configs {
+		if c.refusesSetting(v.name) {
+			text := p.say(noteClassicOnly, v.name, classicOnly[v.name])
+			notes = append(notes, Note{c.Line, c.Get(GroupProtocol).Column, text})
+		}
+	}
+	return notes
 }

@@ -24,6 +24,7 @@ type consumerLog struct {
 	// See membership.go.
 	isJoining   bool
 	joinStartMs int64
+	hasFailed   bool // with a fatal exception
 }
 
 var (
@@ -151,6 +152,9 @@ var (
 	notAMember = message{
 		"The commit failed: the group no longer counts this consumer as a member.",
 		"commit ไม่สำเร็จ: group ไม่นับ consumer นี้เป็น member แล้ว"}
+	staleEpoch = message{
+		"The commit failed: its member epoch was stale.",
+		"commit ไม่สำเร็จ: member epoch ที่ส่งไปเก่าแล้ว"}
 	commitInRebalance = message{
 		"The commit failed: the group is in a rebalance.",
 		"commit ไม่สำเร็จ: group กำลัง rebalance"}
@@ -177,6 +181,9 @@ func (c *consumerLog) threw(partition string, e event.ConsumerThrew) {
 	switch e.Exception {
 	case event.CommitFailedException:
 		kind.template = notAMember
+		if e.Err == kerr.StaleMemberEpoch {
+			kind.template = staleEpoch
+		}
 	case event.RebalanceInProgressException:
 		kind.template = commitInRebalance
 	case event.CommitTimeoutException:
@@ -189,6 +196,7 @@ func (c *consumerLog) threw(partition string, e event.ConsumerThrew) {
 		kind.template = fatalFenced
 	}
 	if e.Fatal {
+		c.hasFailed = true
 		c.flush()
 	}
 	c.fold(kind, partition, e.Offset, codeName(e.Err))

@@ -2,6 +2,8 @@ package evidence
 
 import (
 	"cmp"
+	"encoding/base64"
+	"encoding/binary"
 	"hash/crc32"
 	"slices"
 	"strconv"
@@ -83,9 +85,11 @@ func describeGroup(m *model.Model, g *model.Group, words narration.Language) Gro
 	if m.HostsGroups() {
 		described.Coordinator = m.CoordinatorName()
 	}
+	if g.State == group.Stable || g.UsesConsumerProtocol {
+		described.Strategy = g.Assignor
+	}
 	switch g.State {
 	case group.Stable:
-		described.Strategy = g.Assignor
 	case group.Empty:
 		described.Notice = words.Format(emptyGroup, g.Name)
 	default:
@@ -133,8 +137,15 @@ func offsetsOf(m *model.Model, g *model.Group) (rows []GroupOffset) {
 	return rows
 }
 
-// memberID returns an id of Kafka's form, with eight hex digits in place of the UUID.
+// memberID returns an id of Kafka's form. A classic one has eight hex digits in place of the UUID.
 func memberID(listed model.Listing) string {
+	if listed.Member.Settings.UsesConsumerProtocol {
+		var id []byte
+		for range 4 {
+			id = binary.BigEndian.AppendUint32(id, crc32.ChecksumIEEE(append([]byte(listed.ID), id...)))
+		}
+		return base64.RawURLEncoding.EncodeToString(id)
+	}
 	hash := uint64(crc32.ChecksumIEEE([]byte(listed.ID)))
 	digits := strconv.FormatUint(1<<32|hash, 16)[1:] // the extra bit keeps leading zeros
 	return cmp.Or(listed.Member.InstanceID, listed.Member.Name) + "-" + digits

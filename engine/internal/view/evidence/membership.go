@@ -40,7 +40,52 @@ var (
 		"กำลังปิดแอป โดยไม่ส่ง LeaveGroup เพราะเป็น static member"}
 )
 
+// These lines replace classic ones in the consumer protocol.
+var (
+	reconciled = message{
+		"Reconciled in member epoch {0}. Assignment: {1}.",
+		"reconcile เสร็จใน member epoch {0} ตอนนี้ถือ {1}"}
+	reconciledIdle = message{
+		"Reconciled in member epoch {0}, with no partition.",
+		"reconcile เสร็จใน member epoch {0} โดยไม่มี partition"}
+	fencedMember = message{
+		"The coordinator has fenced this member. It joins again at the next poll().",
+		"coordinator fence member นี้แล้ว จะ join ใหม่ใน poll() ครั้งถัดไป"}
+	leavingForNow = message{
+		"Shutting down, and asking group {0} to keep this static member's place.",
+		"กำลังปิดแอป และขอให้ group {0} เก็บที่ของ static member นี้ไว้"}
+)
+
+// consumerMemberChanged reports whether the consumer protocol has its own line for an event.
+func (c *consumerLog) consumerMemberChanged(e event.MemberEvent) (isLogged bool) {
+	switch {
+	case e.Kind == event.Taken:
+		template := reconciled
+		if len(c.run.Owned) == 0 {
+			template = reconciledIdle
+		}
+		c.isJoining = false
+		c.flush()
+		c.info(template, int(c.run.Generation), list(c.run.Owned))
+	case e.Kind == event.Dismissed:
+		c.fold(lineKind{level: Info, errorName: codeName(e.Err), template: fencedMember})
+	case e.Kind == event.MemberClosed && c.hasFailed: // the exception's line says that it exits
+	case e.Kind == event.MemberClosed && c.run.InstanceID != "":
+		c.flush()
+		c.info(leavingForNow, c.run.Group.Name)
+	default:
+		return false
+	}
+	return true
+}
+
 func (c *consumerLog) memberChanged(e event.MemberEvent) {
+	if c.run.Settings.UsesConsumerProtocol {
+		isLogged := c.consumerMemberChanged(e)
+		if isLogged {
+			return
+		}
+	}
 	isStatic := c.run.InstanceID != ""
 	switch e.Kind {
 	case event.MemberFrozen:
@@ -152,12 +197,15 @@ func (c *consumerLog) coordinatorMissing(e event.CoordinatorMissing) {
 	}
 }
 
-// coordinatorAnswered logs the errors that make a join take another attempt.
+// coordinatorAnswered logs the errors that make a join or a heartbeat take another attempt.
 func (c *consumerLog) coordinatorAnswered(body any) {
 	kind := lineKind{level: Info, template: requestRefused}
 	switch body := body.(type) {
 	case event.JoinGroup:
 		kind.subject = "JoinGroup"
+		kind.errorName = codeName(body.Err)
+	case event.ConsumerHeartbeat:
+		kind.subject = "ConsumerGroupHeartbeat"
 		kind.errorName = codeName(body.Err)
 	case event.SyncGroup:
 		kind.subject = "SyncGroup"

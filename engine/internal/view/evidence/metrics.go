@@ -58,7 +58,8 @@ func (s *Metrics) Observe(e event.Event) {
 		s.processed[s.model.Run(what.Consumer).Group.Name] += int64(what.Count)
 	case event.GroupChanged:
 		name := what.Group.Name
-		if what.Kind == group.RebalanceStarted && len(s.model.Group(name).Listed) > 0 {
+		hasBegun := what.Kind == group.RebalanceStarted || what.Kind == group.TargetComputed
+		if hasBegun && len(s.model.Group(name).Listed) > 0 {
 			s.rebalances[name]++
 		}
 	case trace.Written:

@@ -102,8 +102,10 @@ func (m *Model) Run(c event.Consumer) *Run {
 // Ended reports whether the consumer has been fenced or closed, or has crashed.
 func (r *Run) Ended() bool { return r.exited || r.State.Ended() }
 
-// Idle reports whether a member has joined, and got no partition.
-func (r *Run) Idle() bool { return r.State == event.Stable && len(r.Owned) == 0 }
+// Idle reports whether a member has joined, and neither has a partition nor waits for one.
+func (r *Run) Idle() bool {
+	return r.State == event.Stable && len(r.Owned) == 0 && r.Incoming() == nil
+}
 
 // Owns reports whether a partition is the consumer's. It has no position there while the committed
 // offset is unstable.

@@ -104,6 +104,7 @@ func (m *Model) loadCoordinator(e event.CoordinatorLoaded) {
 func (g *Group) forget() {
 	g.State = group.Dead
 	g.Generation = 0
+	g.UsesConsumerProtocol = false
 	g.Leader = nil
 	g.Listed = nil
 	g.Owners = nil

@@ -29,6 +29,10 @@ type Group struct {
 	Listed     []Listing       // oldest first
 	Owners     map[string]*Run // by partition, in the last assignment
 
+	// With the consumer protocol, Generation is the group epoch, and there is no Leader. A partition
+	// is in Owners from when the coordinator grants it until the member confirms that it gave it up.
+	UsesConsumerProtocol bool
+
 	forgotten map[*Partition]int64 // the commits before the last call of forget
 	commits   map[*Partition]int64
 	progress  map[*Partition]progress
@@ -44,6 +48,7 @@ type Listing struct {
 	ID         string
 	Member     *Run
 	Partitions []string
+	event.Reconciliation
 }
 
 // IsStale reports whether a restart has brought back an id that the member had before its last one.
@@ -157,21 +162,23 @@ func (g *Group) indexOf(id string) int {
 	return slices.IndexFunc(g.Listed, func(l Listing) bool { return l.ID == id })
 }
 
-// unlist removes an entry, and returns its partitions.
-func (g *Group) unlist(id string) []string {
+// unlist removes an entry, and returns it.
+func (g *Group) unlist(id string) Listing {
 	i := g.indexOf(id)
-	partitions := g.Listed[i].Partitions
+	removed := g.Listed[i]
 	g.Listed = slices.Delete(g.Listed, i, i+1)
-	return partitions
+	return removed
 }
 
 func (m *Model) groupChanged(e event.GroupChanged) {
 	g, subject := m.Group(e.Group.Name), m.Run(e.Subject.Member)
 	switch e.Kind {
 	case group.MemberAdded:
-		g.Listed, subject.memberID = append(g.Listed, Listing{e.Subject.ID, subject, nil}), e.Subject.ID
+		g.Listed = append(g.Listed, Listing{ID: e.Subject.ID, Member: subject})
+		subject.memberID = e.Subject.ID
 	case group.MemberReplaced:
-		added := Listing{e.Subject.ID, subject, g.unlist(e.Replaced.ID)}
+		added := g.unlist(e.Replaced.ID)
+		added.ID, added.Member = e.Subject.ID, subject
 		g.Listed, subject.memberID = append(g.Listed, added), e.Subject.ID
 		for p, owner := range g.Owners {
 			if owner == m.Run(e.Replaced.Member) {
@@ -190,9 +197,17 @@ func (m *Model) groupChanged(e event.GroupChanged) {
 		}
 	case group.Assigned:
 		g.assign(e.Group.Members)
+	case group.MemberAway:
+		away := &g.Listed[g.indexOf(e.Subject.ID)]
+		away.Epoch = group.StaticLeaveEpoch
+		away.Revoking = nil
 	case group.GroupDeleted:
 		g.forget()
 		return
+	}
+	g.UsesConsumerProtocol = e.Group.UsesConsumerProtocol
+	if g.UsesConsumerProtocol {
+		g.reconcile(e.Group.Members)
 	}
 	g.Assignor = cmp.Or(e.Group.Protocol, g.Assignor)
 	g.State, g.Generation, g.Leader = e.Group.State, e.Group.Generation, m.Run(e.Group.Leader)
@@ -228,7 +243,12 @@ func (m *Model) loadGroups(all []event.Group) {
 		for _, share := range loaded.Members {
 			g.Listed = append(g.Listed, Listing{ID: share.ID, Member: m.Run(share.Member)})
 		}
-		g.assign(loaded.Members)
+		g.UsesConsumerProtocol = loaded.UsesConsumerProtocol
+		if g.UsesConsumerProtocol {
+			g.reconcile(loaded.Members)
+		} else {
+			g.assign(loaded.Members)
+		}
 	}
 }
 

@@ -107,6 +107,10 @@ func (r *Reporter) threw(x event.ConsumerThrew) {
 
 // whyThrown returns the cause of an exception, and any words of Java's message.
 func (r *Reporter) whyThrown(x event.ConsumerThrew) (why, java string) {
+	why, java = r.whyProtocolThrew(x)
+	if why != "" {
+		return why, java
+	}
 	why = r.say("the answer was {0}", "ได้คำตอบว่า {0}", fault.CodeName(x.Err))
 	switch x.Exception {
 	case event.CommitFailedException:
@@ -198,21 +202,33 @@ func (r *Reporter) processingFailed(c *model.Consumer, e event.ProcessingFailed)
 	it.Recurs = true
 }
 
-func (r *Reporter) memberEvent(m *model.Run, e event.MemberEvent) {
-	for _, name := range e.Partitions {
+// aboutPartitions adds to the partitions of the items that follow.
+func (r *Reporter) aboutPartitions(names []string) {
+	for _, name := range names {
 		r.partitions = append(r.partitions, r.model.Partition(name))
 	}
+}
+
+func (r *Reporter) memberEvent(m *model.Run, e event.MemberEvent) {
+	r.aboutPartitions(e.Partitions)
 	switch hasAny := len(e.Partitions) > 0; {
 	case e.Kind == event.MemberFrozen:
 		r.tellShared(nil, "freeze", Freezes)
 	case e.Kind == event.MemberThawed:
 		r.tellShared(nil, "thaw", Thaws)
 	case e.Kind == event.PollTimedOut:
-		r.tell("poll-timeout", "{0} is too slow: it has not polled for {3} (max.poll.interval.ms).",
+		it := r.tell("poll-timeout",
+			"{0} is too slow: it has not polled for {3} (max.poll.interval.ms).",
 			"{0} ช้าเกินไป ไม่ได้ poll มา {3} แล้ว (max.poll.interval.ms)",
-			duration(m.Settings.MaxPollIntervalMs)).Java = "consumer poll timeout has expired"
+			duration(m.Settings.MaxPollIntervalMs))
+		it.Java = "consumer poll timeout has expired"
+		if m.Settings.UsesConsumerProtocol {
+			it.Java = "Consumer poll timeout has expired"
+		}
 	case e.Kind == event.Taken && hasAny:
 		r.tellShared(nil, "take", Takes)
+	case e.Kind == event.Taken && len(e.Kept) == 0 && m.Settings.UsesConsumerProtocol:
+		r.tookNothing(m)
 	case e.Kind == event.Taken && len(e.Kept) == 0:
 		r.tell("take", "{0} gets no partition in this round.", "{0} ไม่ได้ partition ในรอบนี้")
 	case e.Kind == event.Revoked && hasAny:
@@ -223,16 +239,26 @@ func (r *Reporter) memberEvent(m *model.Run, e event.MemberEvent) {
 }
 
 func (r *Reporter) groupChanged(m *model.Run, e event.GroupChanged) {
-	if e.Kind == group.GroupDeleted {
+	switch {
+	case e.Kind == group.GroupDeleted:
 		r.offsetsExpired(r.model.Group(e.Group.Name))
+	case e.Group.UsesConsumerProtocol:
+		r.consumerGroupChanged(m, e)
+	case m != nil:
+		r.memberChanged(m, e)
 	}
-	if m == nil {
-		return
+}
+
+// memberName tells a run from a later one of the same name.
+func (r *Reporter) memberName(m *model.Run) string {
+	if r.model.Consumer(m.Name).Run != m {
+		return r.say("the old {0}", "{0} (ตัวเก่า)", m.Name)
 	}
-	name, g := m.Name, e.Group.Name
-	if r.model.Consumer(name).Run != m {
-		name = r.say("the old {0}", "{0} (ตัวเก่า)", name)
-	}
+	return m.Name
+}
+
+func (r *Reporter) memberChanged(m *model.Run, e event.GroupChanged) {
+	name, g := r.memberName(m), e.Group.Name
 	switch isRemoved := e.Kind == group.MemberRemoved; {
 	case e.Kind == group.MemberAdded:
 		r.tell("group", "{3} joins {4}, and waits for the rebalance.",

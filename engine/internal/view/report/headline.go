@@ -191,7 +191,7 @@ func (h *Headlines) At(nowMs int64, backlogs model.Backlogs) Headline {
 	writeProblem := cmp.Or(h.withCommits(cmp.Or(h.failure(nowMs), h.stall(nowMs))),
 		h.coordinatorDown(), h.withCommits(h.outage()))
 	readProblem := cmp.Or(h.heldUpCommits(), h.stuckConsumer(), h.pollOverrun(), h.zombieReader(),
-		h.risingLag(now), h.rebalance(), h.undiscoveredPartition())
+		h.risingLag(now), h.rebalance(), h.movingPartitions(), h.undiscoveredPartition())
 	aftermath := cmp.Or(harm, h.slowBroker(), h.rejoining(), h.withCoordinatorGap(h.outcome(now)),
 		h.absence())
 	routine := cmp.Or(h.formingGroup(), h.backlog(now), h.idleRetention(nowMs), h.keepingUp(now),

@@ -93,9 +93,10 @@ func (h *Headlines) undiscoveredPartition() (none Headline) {
 }
 
 // isUndiscovered reports whether a group reads a partition's topic without knowing the partition.
+// In the consumer protocol the coordinator assigns, and it knows.
 func isUndiscovered(g *model.Group, p *model.Partition) bool {
 	reader := readerOf(g, p.Topic.Partitions[0])
-	if reader == nil || slices.Contains(g.Started(), p) {
+	if reader == nil || g.UsesConsumerProtocol || slices.Contains(g.Started(), p) {
 		return false
 	}
 	return !reader.Owns(p) && g.Owners[p.Name] == nil

@@ -201,10 +201,8 @@ func (h *Headlines) awaitedMember(g *model.Group, p *model.Partition) string {
 	for _, l := range g.Listed {
 		isNeeded := slices.Contains(awaited, l.Member) ||
 			p != nil && slices.Contains(l.Partitions, p.Name)
-		if isNeeded && (l.Member.Ended() || l.Member.Frozen) {
-			return h.say(
-				"consumer {0} is silent, and the group waits for it until session.timeout.ms is over",
-				"consumer {0} เงียบไป และ group ต้องรอจนครบ session.timeout.ms", l.Member.Name)
+		if isNeeded && isSilent(l.Member) {
+			return h.silentMember(l.Member)
 		}
 	}
 	if awaited == nil {
@@ -213,9 +211,19 @@ func (h *Headlines) awaitedMember(g *model.Group, p *model.Partition) string {
 	return h.lateMember(awaited)
 }
 
+func (h *Headlines) silentMember(r *model.Run) string {
+	return h.say("consumer {0} is silent, and the group waits for it until {1} is over",
+		"consumer {0} เงียบไป และ group ต้องรอจนครบ {1}", r.Name, sessionSetting(r.Group))
+}
+
 func (h *Headlines) whyNoReader(g *model.Group, p *model.Partition) string {
 	if why := h.awaitedMember(g, p); why != "" {
 		return why
+	}
+	for _, move := range g.Moves() {
+		if move.Partition == p.Name {
+			return h.whyNotMoved(move)
+		}
 	}
 	if !slices.Contains(h.model.Groups, g) {
 		return h.say("consumer {0} is not reading {1}", "consumer {0} ไม่ได้อ่าน {1} อยู่",

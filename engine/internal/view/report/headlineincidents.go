@@ -57,7 +57,7 @@ func (h *Headlines) setIncident(lead, rest string) {
 func (h *Headlines) noteFatal(x event.ConsumerThrew) {
 	why, _ := h.whyThrown(x)
 	other := memberWithOtherAssignors(h.model.Run(x.Consumer))
-	if x.Err == kerr.InconsistentGroupProtocol && other != nil {
+	if x.Err == kerr.InconsistentGroupProtocol && other != nil && !other.Group.UsesConsumerProtocol {
 		why = h.say("the group still had a member that offered only {0} (partition.assignment.strategy)",
 			"group ยังมี member ที่รองรับแค่ {0} (partition.assignment.strategy)", other.Settings.Assignor)
 	}

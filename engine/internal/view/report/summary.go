@@ -115,14 +115,18 @@ func (r *Reporter) pendingReplica(l *model.Log) {
 }
 
 func (r *Reporter) pendingGroup(g *model.Group) {
-	isSilent := func(l model.Listing) bool { return l.Member.Ended() || l.Member.Frozen }
-	if i := slices.IndexFunc(g.Listed, isSilent); i >= 0 {
+	i := slices.IndexFunc(g.Listed, func(l model.Listing) bool { return isSilent(l.Member) })
+	if i >= 0 {
 		r.tell("group",
-			"The group {3} keeps a place for the silent {4} until session.timeout.ms is over.",
-			"group {3} ยังนับ {4} ตัวที่เงียบไปเป็น member จนกว่าจะครบ session.timeout.ms",
-			g.Name, g.Listed[i].Member.Name)
+			"The group {3} keeps a place for the silent {4} until {5} is over.",
+			"group {3} ยังนับ {4} ตัวที่เงียบไปเป็น member จนกว่าจะครบ {5}",
+			g.Name, g.Listed[i].Member.Name, sessionSetting(g))
 	} else if g.State == group.PreparingRebalance || g.State == group.CompletingRebalance {
 		r.tell("group", "The rebalance of {3} is not over yet.", "group {3} ยัง rebalance ไม่เสร็จ", g.Name)
+	}
+	for _, move := range g.Moves() {
+		it := r.tell("group", "{3} still waits for {1}.", "{3} ยังรอรับ {1}", move.To.Name)
+		it.Partitions = []*model.Partition{r.model.Partition(move.Partition)}
 	}
 	lag, hasCommit := int64(0), false
 	for _, p := range model.PartitionsOf(g.Topics) {

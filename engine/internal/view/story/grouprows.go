@@ -18,6 +18,8 @@ type consumerGroup struct {
 	joins   []*model.Run   // the members that wait for the next generation
 
 	readers map[*partition]*actor // who took each partition last
+
+	showsProtocol bool // its row has that field, since it has used the consumer protocol
 }
 
 // listed returns the runs that the coordinator counts as members.
@@ -26,6 +28,14 @@ func (g *consumerGroup) listed() (runs []*model.Run) {
 		runs = append(runs, l.Member)
 	}
 	return runs
+}
+
+// usesConsumerProtocol goes by the first member while the coordinator does not know the group.
+func (g *consumerGroup) usesConsumerProtocol() bool {
+	if g.State == group.Dead && len(g.members) > 0 {
+		return g.members[0].member.Settings.UsesConsumerProtocol
+	}
+	return g.UsesConsumerProtocol
 }
 
 // member is a row of the table members.
@@ -58,6 +68,8 @@ func (m *member) status() string {
 		return "new"
 	case !m.isListed() || m.State == event.Unjoined:
 		return "out"
+	case len(m.Owned) == 0 && m.Incoming() != nil:
+		return "waiting"
 	case len(m.Owned) == 0:
 		return "idle"
 	}
@@ -67,7 +79,7 @@ func (m *member) status() string {
 // The standings of an assignment.
 const (
 	owned  = "owned"
-	moving = "moving" // the leader has assigned it to the member, which has not taken it yet
+	moving = "moving" // it is meant for the member, which has not taken it yet
 	stale  = "stale"  // the member believes that it owns it, and the group does not
 )
 
@@ -80,7 +92,7 @@ func (m *member) standing(p *model.Partition) string {
 		return owned
 	case m.Owns(p):
 		return stale
-	case slices.Contains(m.incoming, p.Name):
+	case slices.Contains(m.incoming, p.Name), slices.Contains(m.Incoming(), p.Name):
 		return moving
 	}
 	return ""
@@ -183,18 +195,29 @@ func (gr *groupRows) showGroup(e *entry, g *consumerGroup) {
 	if isList {
 		assignor = cmp.Or(g.Assignor, preferred)
 	}
+	protocol := "classic"
+	if g.usesConsumerProtocol() {
+		protocol = "consumer"
+		assignor = cmp.Or(g.Assignor, group.UniformAssignor)
+		g.showsProtocol = true
+	}
 	var listed []string
 	for _, l := range g.Listed {
 		listed = append(listed, gr.actors.consumer(l.Member.Name).id)
 	}
 	slices.Sort(listed)
-	gr.tables.show(e, row{"groups", g.Name},
+	fields := []any{
 		"state", string(state),
 		"generation", int64(g.Generation),
 		"assignor", assignor,
 		"leader", leader,
 		"members", slices.Compact(listed),
-		"lag", lag)
+		"lag", lag,
+	}
+	if g.showsProtocol {
+		fields = append(fields, "protocol", protocol)
+	}
+	gr.tables.show(e, row{"groups", g.Name}, fields...)
 	for _, a := range g.members {
 		gr.showMember(e, a)
 	}

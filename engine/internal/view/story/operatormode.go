@@ -151,7 +151,7 @@ func visibleStatus(c *model.Consumer) string {
 		return "out"
 	case len(c.Owned) > 0:
 		return "active"
-	case c.Group.State == group.Stable:
+	case c.Group.State == group.Stable && c.Incoming() == nil:
 		return "idle"
 	}
 	return "waiting"

@@ -111,7 +111,7 @@ func (t *tables) show(e *entry, r row, fields ...any) {
 	}
 	var changed []any
 	for i := 1; i < len(fields); i += 2 {
-		if !isSame(fields[i], old[i]) {
+		if i >= len(old) || !isSame(fields[i], old[i]) {
 			changed = append(changed, fields[i-1], fields[i])
 		}
 	}

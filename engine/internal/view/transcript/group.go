@@ -35,7 +35,9 @@ var (
 		"{0} ขึ้น generation {1} มี {2} · {3} เป็น group leader และแบ่ง partition แบบ {4}"}
 	emptyGeneration = message{"{0} is empty in generation {1}, and keeps its committed offsets",
 		"{0} ขึ้น generation {1} โดยไม่เหลือ member แต่ offset ที่ commit ไว้ยังอยู่"}
-	groupState   = message{"{0} is {1} in generation {2}", "{0} อยู่ในสถานะ {1} ที่ generation {2}"}
+	groupState         = message{"{0} is {1} in generation {2}", "{0} อยู่ในสถานะ {1} ที่ generation {2}"}
+	consumerGroupState = message{"{0} is {1} in epoch {2} (consumer protocol, {3} assignor)",
+		"{0} อยู่ในสถานะ {1} ที่ epoch {2} (consumer protocol ใช้ assignor {3})"}
 	groupUnknown = message{"nobody has joined {0} yet", "ยังไม่มีใครเข้า group {0}"}
 	awaitsJoins  = message{"{0} waits for {1} to join again", "{0} รอให้ {1} join อีกรอบ"}
 	awaitsLeader = message{"{0} waits for its leader, {1}, to assign the partitions",
@@ -274,6 +276,8 @@ func (w *Writer) printCoordinatorRestarted(e event.CoordinatorRestarted) {
 func (w *Writer) printGroupState(g *model.Group) {
 	if g.State == group.Dead {
 		w.print("group", groupUnknown, g.Name)
+	} else if g.UsesConsumerProtocol {
+		w.print("group", consumerGroupState, g.Name, string(g.State), int64(g.Generation), g.Assignor)
 	} else {
 		w.print("group", groupState, g.Name, string(g.State), int64(g.Generation))
 	}

@@ -103,6 +103,10 @@ func (w *Writer) showOffsets(disk Disk) error {
 			table.Add(itoa(r.LogOffset), c.Group+" "+c.Topic+" "+itoa(c.Partition), value)
 			continue
 		}
+		if r.Consumer != nil {
+			table.Add(itoa(r.LogOffset), consumerRecordKey(r.Consumer), consumerRecordValue(r.Consumer))
+			continue
+		}
 		value := "generation " + itoa(int64(r.Group.Generation))
 		for _, share := range r.Group.Members {
 			value += " " + share.Member.Name + "=" + strings.Join(share.Partitions, ",")
@@ -133,6 +137,9 @@ func viewMembers(g *model.Group) (all []memberView) {
 			}
 			if !v.Ended() {
 				v.partitions = v.Owned
+			}
+			if v.State == event.Stable && (l.Revoking != nil || v.Incoming() != nil) {
+				v.state = "reconciling"
 			}
 		}
 		all = append(all, v)
@@ -201,6 +208,9 @@ func (w *Writer) describeGroup(g *model.Group, more ...any) {
 	for _, v := range viewMembers(g) {
 		members.Add(jsonenc.Object{"name", v.Name, "state", v.state, "frozen", v.Frozen,
 			"generation", int64(v.Generation), "assigned", v.partitions})
+	}
+	if g.UsesConsumerProtocol {
+		more = append(more, "protocol", "consumer")
 	}
 	var leader any
 	if g.Leader != nil {
