@@ -10,7 +10,10 @@ import (
 // allGroupOperations is READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS and ALTER_CONFIGS.
 const allGroupOperations = 0xd48
 
-// describeGroups reports each group with its members.
+var errDescribeConsumer = kerr.New(kerr.GroupIDNotFound,
+	"the group uses the consumer protocol: ask with ConsumerGroupDescribe")
+
+// describeGroups reports each classic group with its members.
 //
 // Source: KafkaApis.handleDescribeGroupsRequest and GroupMetadataManager.describeGroups, 4.1.0.
 func (b *Broker) describeGroups(c call, req *kmsg.DescribeGroupsRequest) ([]byte, error) {
@@ -21,6 +24,9 @@ func (b *Broker) describeGroups(c call, req *kmsg.DescribeGroupsRequest) ([]byte
 		coordinator, err := b.coordinator(c, id)
 		if err == nil {
 			d, err = coordinator.Describe(id)
+		}
+		if d.UsesConsumerProtocol {
+			d, err = group.Description{State: group.Dead}, errDescribeConsumer
 		}
 		r, bytes := describedGroup(id, d)
 		switch {

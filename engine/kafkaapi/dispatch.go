@@ -77,6 +77,7 @@ var apis = []api{
 	{kmsg.DeleteGroups, 0, 2, handlerOf((*Broker).deleteGroups)},
 	{kmsg.OffsetDelete, 0, 0, handlerOf((*Broker).offsetDelete)},
 	{kmsg.ConsumerGroupHeartbeat, 0, 1, handlerOf((*Broker).consumerGroupHeartbeat)},
+	{kmsg.ConsumerGroupDescribe, 0, 1, handlerOf((*Broker).consumerGroupDescribe)},
 	{kmsg.ShareGroupHeartbeat, 1, 1, handlerOf((*Broker).shareGroupHeartbeat)},
 
 	{kmsg.AddPartitionsToTxn, 0, 3, handlerOf((*Broker).addPartitionsToTxn)},
@@ -161,7 +162,7 @@ func (c call) findAPI() (*api, error) {
 			return &apis[i], nil
 		}
 	}
-	return nil, errors.New("not supported: this broker has topics, classic consumer groups " +
+	return nil, errors.New("not supported: this broker has topics, consumer groups " +
 		"and transactions, without ACLs or SASL")
 }
 

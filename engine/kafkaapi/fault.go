@@ -101,6 +101,8 @@ func groupsOf(req kmsg.Request) (ids []string) {
 		}
 	case *kmsg.DescribeGroupsRequest:
 		return r.Groups
+	case *kmsg.ConsumerGroupDescribeRequest:
+		return r.Groups
 	case *kmsg.ShareGroupHeartbeatRequest:
 		return []string{r.GroupID}
 	case *kmsg.DeleteGroupsRequest:

@@ -34,7 +34,7 @@ func namesTopics(key kmsg.Key) bool {
 	_, topics := request.FieldByName("Topics")
 	_, resources := request.FieldByName("Resources")
 	return (topics || resources || key == kmsg.WriteTxnMarkers) &&
-		key != kmsg.ConsumerGroupHeartbeat // which is refused whole
+		key != kmsg.ConsumerGroupHeartbeat // which names topics only when they change
 }
 
 // namesGroups reports whether an API's requests name groups.

@@ -1,11 +1,13 @@
 package kafkaapi
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/kerr"
 )
 
@@ -42,16 +44,15 @@ func (c call) awaitGroup(done <-chan struct{}) error {
 	return nil
 }
 
-// groupCode returns the wireCode of a group's error, and warns if a limit has caused it. The
-// coordinator itself warns of its log's errors.
+// groupCode returns the wireCode of a group's error, and warns if a limit or a mix of protocols has
+// caused it. The coordinator itself warns of its log's errors.
 func (b *Broker) groupCode(groupID string, err error) int16 {
 	code := wireCode(err)
-	switch code {
-	case kerr.PolicyViolation, kerr.GroupMaxSizeReached, kerr.InvalidSessionTimeout,
-		kerr.OffsetMetadataTooLarge:
-		if !isInjected(err) {
-			b.warn("group %s: %v", printable(groupID), err)
-		}
+	isLimit := code == kerr.PolicyViolation || code == kerr.GroupMaxSizeReached ||
+		code == kerr.InvalidSessionTimeout || code == kerr.OffsetMetadataTooLarge
+	isMixed := errors.Is(err, group.ErrClassicGroup) || errors.Is(err, group.ErrConsumerGroup)
+	if (isLimit || isMixed) && !isInjected(err) {
+		b.warn("group %s: %v", printable(groupID), err)
 	}
 	return int16(code)
 }

@@ -88,6 +88,8 @@ type Broker struct {
 	held   recent[request.Partition, int64] // where a partition last held up a reader
 	starts recent[reader, int32]            // the generation in which a member last asked
 	resets recent[reader, reset]
+
+	consumers recent[[2]string, string] // see noteConsumer
 }
 
 // workspace is the memory for work that needs far more than its request's size. There are only a
@@ -114,7 +116,7 @@ func Open(cfg Config) (*Broker, error) {
 	for _, r := range cfg.rules() {
 		b.faults.Add(r)
 	}
-	var groups broker.GroupHooks
+	groups := broker.GroupHooks{MatchTopics: b.matchTopics}
 	var transactions broker.TxnHooks
 	if cfg.Narrate != nil {
 		groups.Observe, transactions.Observe = b.narrateGroup, b.narrateTransaction

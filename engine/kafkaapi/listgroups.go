@@ -1,7 +1,6 @@
 package kafkaapi
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -9,8 +8,12 @@ import (
 	"kaenlog/engine/internal/server/group"
 )
 
-// groupType is the type of every group: there are no groups of KIP-848, and no share groups.
-const groupType = "classic"
+func groupType(g group.Description) string {
+	if g.UsesConsumerProtocol {
+		return "consumer"
+	}
+	return "classic"
+}
 
 // listGroups lists the groups that pass both filters. An empty filter passes all.
 //
@@ -18,19 +21,22 @@ const groupType = "classic"
 func (b *Broker) listGroups(c call, req *kmsg.ListGroupsRequest) ([]byte, error) {
 	var groups []group.Description
 	err := c.injected("")
-	isOurType := func(name string) bool { return strings.EqualFold(name, groupType) }
-	if err == nil && (len(req.TypesFilter) == 0 || slices.ContainsFunc(req.TypesFilter, isOurType)) {
+	if err == nil {
 		groups, err = b.core.ListGroups()
 	}
-	states := map[string]bool{}
+	var states, types []string
 	for _, state := range req.StatesFilter {
-		states[strings.ToLower(strings.TrimSpace(state))] = true
+		states = append(states, strings.ToLower(strings.TrimSpace(state)))
 	}
+	for _, name := range req.TypesFilter {
+		types = append(types, strings.ToLower(name))
+	}
+	hasState, hasType := filterOf(states), filterOf(types)
 	response, size := &kmsg.ListGroupsResponse{ErrorCode: b.groupCode("", err)}, 0
 	for _, g := range groups {
-		if len(states) == 0 || states[strings.ToLower(string(g.State))] {
+		if hasState(strings.ToLower(string(g.State))) && hasType(groupType(g)) {
 			response.Groups = append(response.Groups, kmsg.ListGroupsResponseGroup{Group: g.ID,
-				ProtocolType: g.ProtocolType, GroupState: string(g.State), GroupType: groupType})
+				ProtocolType: g.ProtocolType, GroupState: string(g.State), GroupType: groupType(g)})
 			size += entryBytes + len(g.ID) + len(g.ProtocolType)
 		}
 	}

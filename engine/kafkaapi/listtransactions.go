@@ -1,8 +1,6 @@
 package kafkaapi
 
 import (
-	"fmt"
-	"regexp"
 	"slices"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -10,9 +8,6 @@ import (
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 )
-
-// maxPatternBytes bounds the memory of a compiled pattern, which repeats can multiply by 1,000.
-const maxPatternBytes = 1024
 
 // knownStates are the names that a filter may have. No id is ever listed in the last two.
 var knownStates = []txn.State{txn.Empty, txn.Ongoing, txn.PrepareCommit, txn.PrepareAbort,
@@ -55,21 +50,15 @@ func filterOf[T comparable](values []T) func(T) bool {
 	return func(v T) bool { return len(values) == 0 || counts[v] > 0 }
 }
 
-// idFilter returns a filter that passes the ids which a pattern matches whole. Its syntax is RE2's,
-// as in Kafka.
-func (b *Broker) idFilter(pattern string) (func(id string) bool, error) {
+// idFilter is compilePattern, except that an empty pattern passes every id.
+func (b *Broker) idFilter(pattern string) (matches func(id string) bool, err error) {
 	if pattern == "" {
 		return func(string) bool { return true }, nil
 	}
-	var re *regexp.Regexp
-	err := fmt.Errorf("it has more than %d bytes", maxPatternBytes)
-	if len(pattern) <= maxPatternBytes {
-		b.withWorkspace(func(*workspace) { re, err = regexp.Compile(pattern) })
-	}
+	b.withWorkspace(func(*workspace) { matches, err = compilePattern(pattern) })
 	if err != nil {
 		b.warn("invalid pattern for transactional ids: %.200q", err.Error())
 		return nil, kerr.New(kerr.InvalidRegularExpression, "invalid pattern")
 	}
-	re.Longest()
-	return func(id string) bool { return slices.Equal(re.FindStringIndex(id), []int{0, len(id)}) }, nil
+	return matches, nil
 }

@@ -23,7 +23,11 @@ var rebalanceCauses = map[group.Cause][2]string{
 	group.Rejoined:            {"{0} has joined again", "{0} ส่ง JoinGroup อีกครั้ง"},
 	group.SubscriptionChanged: {"{0} has sent a new subscription", "{0} ส่ง subscription ใหม่"},
 	group.Left:                {"a member has left", "มี member ออกไป"},
+	group.TopicsChanged: {"its topics or their partitions have changed",
+		"topic หรือจำนวน partition เปลี่ยน"},
 }
+
+var memberWasRemoved = [2]string{"a member was removed", "มี member หลุดจาก group"}
 
 // removalCauses follow a member's name.
 var removalCauses = map[group.Cause][2]string{
@@ -34,6 +38,8 @@ var removalCauses = map[group.Cause][2]string{
 		"หลุดจาก group: ไม่ส่ง JoinGroup ภายใน rebalance timeout"},
 	group.NotSynced: {"is removed: no SyncGroup within the rebalance timeout",
 		"หลุดจาก group: ไม่ส่ง SyncGroup ภายใน rebalance timeout"},
+	group.NotRevoked: {"is removed: it did not give up its partitions within the rebalance timeout",
+		"หลุดจาก group: ไม่คืน partition ภายใน rebalance timeout"},
 	group.WaitedTooLong: {"is removed: it is new, and the rebalance has not ended within 5 minutes",
 		"หลุดจาก group: เพิ่งเข้ามา และรอมา 5 นาทีแล้ว rebalance ยังไม่จบ"},
 }
@@ -42,7 +48,7 @@ func (b *Broker) words() narration.Language { return narration.Language{Thai: b.
 
 // narrateGroup prints a change in a group.
 func (b *Broker) narrateGroup(e group.Event) {
-	g, subject, member := e.Group, printable(e.Group.ID), memberName(e.Member)
+	g, subject, member := e.Group, printable(e.Group.ID), b.nameOf(e.Group.ID, e.Member)
 	var reason string
 	if e.Detail != "" {
 		reason = fmt.Sprintf(" (%.100q)", e.Detail)
@@ -52,13 +58,12 @@ func (b *Broker) narrateGroup(e group.Event) {
 		b.narrate(subject, "{0} joins the group", "{0} เข้า group", member)
 	case group.MemberReplaced:
 		b.narrate(subject, "the static member {1} returns as {0}",
-			"static member {1} กลับมาในชื่อ {0}", member, memberName(e.Detail))
+			"static member {1} กลับมาในชื่อ {0}", member, b.nameOf(g.ID, e.Detail))
 	case group.MemberRemoved:
 		cause := removalCauses[e.Cause]
 		b.narrate(subject, "{0} "+cause[0]+"{1}", "{0} "+cause[1]+"{1}", member, reason)
 	case group.RebalanceStarted:
-		cause := cmp.Or(rebalanceCauses[e.Cause],
-			[2]string{"a member was removed", "มี member หลุดจาก group"})
+		cause := cmp.Or(rebalanceCauses[e.Cause], memberWasRemoved)
 		if e.Revoked {
 			cause = [2]string{"{0} has given up partitions, which need a new owner",
 				"{0} คืน partition แล้ว จึงต้องหาเจ้าของใหม่"}
@@ -79,6 +84,13 @@ func (b *Broker) narrateGroup(e group.Event) {
 			int(g.Generation), len(g.Members), memberName(g.Leader), printable(g.Protocol))
 	case group.Assigned:
 		b.narrateAssignment(subject, g)
+	case group.TargetComputed:
+		b.narrateTarget(e)
+	case group.MemberReconciled:
+		b.narrateReconciliation(e)
+	case group.MemberAway:
+		b.narrate(subject, "the static member {0} leaves, but keeps its partitions until its session ends",
+			"static member {0} ออกไปชั่วคราว แต่ยังถือ partition ไว้จนหมด session", member)
 	case group.GroupDeleted:
 		if e.Cause == group.Idle {
 			b.narrate(subject, "the group is deleted: it has been empty and unused for too long",
@@ -104,7 +116,11 @@ func (b *Broker) narrateAssignment(subject string, g group.Description) {
 			b.narrate(subject, "{0} gets {1}", "{0} ได้ {1}", memberName(m.ID), list)
 		}
 	}
-	if rest := len(g.Members) - listed; rest > 0 {
+	b.narrateUnlisted(subject, g)
+}
+
+func (b *Broker) narrateUnlisted(subject string, g group.Description) {
+	if rest := len(g.Members) - maxListedMembers; rest > 0 {
 		b.narrate(subject, "and {0} more: kafka-consumer-groups --describe lists every member",
 			"และอีก {0} member ดูทั้งหมดได้ด้วย kafka-consumer-groups --describe", rest)
 	}
@@ -157,8 +173,11 @@ func (b *Broker) narrateRefusedCommit(c call, commit *group.Commit) {
 		narrated = append(narrated, code)
 		what := b.offsetList(commit.Offsets, code)
 		if commit.Generation >= 0 {
-			what = b.words().Say("{0} in generation {1}", "{0} ใน generation {1}", what,
-				int(commit.Generation))
+			unit := "generation"
+			if _, ok := b.consumers.load(consumerKey(commit.Group, commit.MemberID)); ok {
+				unit = "epoch"
+			}
+			what = b.words().Say("{0} in {1} {2}", "{0} ใน {1} {2}", what, unit, int(commit.Generation))
 		}
 		b.narrateRefusal(c, commit.Identity,
 			b.words().Say("cannot commit {0}", "commit {0} ไม่ได้", what), o.Err)
@@ -169,15 +188,16 @@ func (b *Broker) narrateRefusedCommit(c call, commit *group.Commit) {
 func (b *Broker) narrateRefusal(c call, who group.Identity, what string, err error) {
 	c.answer.noteNarrated()
 	b.narrate(printable(who.Group), "{0} {1} → {2}: {3}", "{0} {1} → {2}: {3}",
-		c.sender(who.MemberID), what, fault.CodeName(wireCode(err)), errtext.Plain(err))
+		b.sender(c, who.Group, who.MemberID), what, fault.CodeName(wireCode(err)),
+		oneLine(errtext.Plain(err)))
 }
 
 // sender names the member that has sent a request, or else its client.
-func (c call) sender(memberID string) string {
+func (b *Broker) sender(c call, groupID, memberID string) string {
 	if memberID == "" {
 		return c.client()
 	}
-	return memberName(memberID)
+	return b.nameOf(groupID, memberID)
 }
 
 func (b *Broker) narrateDeletedOffsets(c call, groupID string, offsets []group.Offset) {

@@ -37,7 +37,7 @@ func (b *Broker) narrateStarts(c call, groupID string, offsets []group.Offset) {
 		if m.ClientID != nameOrEmpty(c.ClientID) {
 			continue
 		}
-		assigned, name := m.Assigned(), memberName(m.ID)
+		assigned, name := m.Assigned(), b.nameOf(groupID, m.ID)
 		for _, o := range offsets {
 			p := b.core.Partition(partitionOf(b.core.Metadata().Topic(o.Topic), o.Index))
 			if p == nil || o.Err != nil || !assigned[o.Partition] ||

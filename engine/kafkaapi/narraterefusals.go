@@ -50,13 +50,18 @@ func (b *Broker) narrateRefusals(c call) {
 		if key := [2]any{subject, code}; !injected && !c.isRoutine(code) && !seen[key] {
 			seen[key] = true
 			if why != "" {
-				why = fmt.Sprintf(": %.300s", strings.Join(strings.FieldsFunc(why, unicode.IsControl), " "))
+				why = ": " + oneLine(why)
 			}
 			b.narrate(printable(cmp.Or(subject, "broker")), "{0} sends {1} → {2}{3}",
-				"{0} ส่ง {1} → {2}{3}", c.sender(a.member), apiName(kmsg.Key(c.APIKey)),
+				"{0} ส่ง {1} → {2}{3}", b.sender(c, a.group, a.member), apiName(kmsg.Key(c.APIKey)),
 				fault.CodeName(code), why)
 		}
 	})
+}
+
+// oneLine shortens a message that may repeat a client's text, and removes its control characters.
+func oneLine(message string) string {
+	return fmt.Sprintf("%.300s", strings.Join(strings.FieldsFunc(message, unicode.IsControl), " "))
 }
 
 // isRoutine reports whether an error code is only the protocol's way to ask for the next request.
@@ -64,6 +69,7 @@ func (c call) isRoutine(code kerr.Code) bool {
 	key := kmsg.Key(c.APIKey)
 	return code == kerr.MemberIDRequired ||
 		key == kmsg.Heartbeat && code == kerr.RebalanceInProgress ||
+		key == kmsg.ConsumerGroupDescribe && code == kerr.GroupIDNotFound ||
 		key == kmsg.ApiVersions && code == kerr.UnsupportedVersion
 }
 

@@ -83,6 +83,9 @@ func (b *Broker) fetchOffsets(c call, g kmsg.OffsetFetchRequestGroup, stable boo
 // a fault rule fails.
 func (b *Broker) committed(c call, g kmsg.OffsetFetchRequestGroup) ([]group.Offset, error) {
 	coordinator, err := b.coordinator(c, g.Group)
+	if err == nil && c.APIVersion >= 9 {
+		err = coordinator.CheckOffsetFetch(g.Group, g.MemberID, g.MemberEpoch)
+	}
 	if err != nil {
 		return nil, err
 	}
