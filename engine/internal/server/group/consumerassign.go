@@ -147,10 +147,13 @@ func assignEqualShares(topics []*subscribedTopic, shares []*share) {
 
 // assignByLoad is the uniform assignor for members with different topics. Afterwards, no partition
 // could move to a subscriber that has at least two fewer than its owner.
+//
+// Source: UniformHeterogeneousAssignmentBuilder, 4.1.0.
 func assignByLoad(topics []*subscribedTopic) {
-	// A topic with few subscribers leaves little choice, so it is placed first.
+	// The topic with the most partitions per subscriber leaves the least choice, so it comes first.
 	slices.SortStableFunc(topics, func(a, b *subscribedTopic) int {
-		return cmp.Compare(len(a.subscribers), len(b.subscribers))
+		inA, inB := len(a.subscribers), len(b.subscribers)
+		return cmp.Or(cmp.Compare(int(b.Partitions)*inA, int(a.Partitions)*inB), cmp.Compare(inA, inB))
 	})
 	load := loads{}
 	owners := make([][]*share, len(topics))
@@ -159,16 +162,17 @@ func assignByLoad(topics []*subscribedTopic) {
 		count(load, 1, owners[i]...)
 	}
 	for i, t := range topics {
+		ranked := load.rank(t.subscribers)
 		for index, owner := range owners[i] {
 			if owner == nil {
-				load.move(&owners[i][index], slices.MinFunc(t.subscribers, load.compare))
+				load.move(&owners[i][index], slices.MinFunc(ranked, load.compare))
 			}
 		}
 	}
 	for moved := true; moved; {
 		moved = false
 		for i, t := range topics {
-			for load.balanceOne(t, owners[i]) {
+			if load.balance(load.rank(t.subscribers), owners[i]) {
 				moved = true
 			}
 		}
@@ -191,19 +195,34 @@ func (l loads) move(owner **share, to *share) {
 	*owner = to
 }
 
-// balanceOne moves the last partition of a topic's busiest owner to its least busy subscriber. It
-// reports false if that would not make them more even.
-func (l loads) balanceOne(t *subscribedTopic, owners []*share) bool {
-	busiest := 0
+// rank returns the members with the least busy first. That order breaks ties while partitions move.
+func (l loads) rank(members []*share) []*share {
+	ranked := slices.Clone(members)
+	slices.SortStableFunc(ranked, l.compare)
+	return ranked
+}
+
+// balance moves the last partition of a topic's busiest owner to its least busy subscriber, for as
+// long as that makes them more even.
+func (l loads) balance(ranked, owners []*share) (moved bool) {
+	owned := map[*share][]int{}
 	for index, owner := range owners {
-		if l[owner] >= l[owners[busiest]] {
-			busiest = index
+		owned[owner] = append(owned[owner], index)
+	}
+	for {
+		to := slices.MinFunc(ranked, l.compare)
+		from := to
+		for _, s := range ranked {
+			if len(owned[s]) > 0 && l[s] >= l[from] {
+				from = s
+			}
 		}
+		if l[from]-l[to] < 2 {
+			return moved
+		}
+		last := len(owned[from]) - 1
+		l.move(&owners[owned[from][last]], to)
+		owned[from] = owned[from][:last]
+		moved = true
 	}
-	to := slices.MinFunc(t.subscribers, l.compare)
-	if l[owners[busiest]]-l[to] < 2 {
-		return false
-	}
-	l.move(&owners[busiest], to)
-	return true
 }
