@@ -55,7 +55,7 @@ func (b *Broker) describeConsumerGroup(c call, id string) (none group.Descriptio
 	d, err := coordinator.Describe(id)
 	switch {
 	case id == "":
-		return none, kerr.New(kerr.InvalidGroupID, "the group id is empty")
+		return none, group.ErrGroupID
 	case err != nil:
 		return none, err
 	case !d.UsesConsumerProtocol:

@@ -127,7 +127,10 @@ func (f *fixture) groupFaultRequest(key kmsg.Key, version int16,
 	case kmsg.DeleteGroups:
 		req, writes = &kmsg.DeleteGroupsRequest{Groups: []string{"g"}}, true
 	case kmsg.ConsumerGroupHeartbeat:
-		req = &kmsg.ConsumerGroupHeartbeatRequest{Group: "g"}
+		req, writes = consumerJoin("g", "a"), true
+	case kmsg.ConsumerGroupDescribe:
+		ask[kmsg.Response](f, consumerJoin("g", "a"))
+		req = &kmsg.ConsumerGroupDescribeRequest{Groups: []string{"g"}}
 	case kmsg.ShareGroupHeartbeat:
 		req = &kmsg.ShareGroupHeartbeatRequest{GroupID: "g"}
 	default:

@@ -15,7 +15,7 @@ import (
 	"kaenlog/engine/wire"
 )
 
-// FuzzRequest handles any payload on a broker that has one topic, two groups and a transaction.
+// FuzzRequest handles any payload on a broker that has one topic, three groups and a transaction.
 // Its seeds are a valid request for every API and version. With seal, the batches of a Produce
 // request get valid checksums.
 // Invariants:
@@ -100,20 +100,21 @@ func TestTheLongestStringInAnyFieldGetsAResponse(t *testing.T) {
 
 // refusalOf returns the error code of an API that refuses every request, or 0.
 func refusalOf(key kmsg.Key) int64 {
-	if key == kmsg.ConsumerGroupHeartbeat || key == kmsg.ShareGroupHeartbeat {
+	if key == kmsg.ShareGroupHeartbeat {
 		return 35
 	}
 	return 0
 }
 
-// startWithTopic starts a broker that has a batch in the topic t, a member in the group g, an
-// offset in the empty group e, and an open transaction of x in t and g. The ids of the topic, the
-// member and the producer are always the same.
+// startWithTopic starts a broker that has a batch in the topic t, a classic member in the group g,
+// one of the consumer protocol in c, an offset in the empty group e, and an open transaction of x
+// in t and g. The ids of the topic, the members and the producer are always the same.
 func startWithTopic(t testing.TB) *fixture {
 	f := start(t, Config{MaxPartitions: 4})
 	f.conn.Wait = func(<-chan struct{}, int64) bool { return false }
 	f.produce("t", numbered(0, 0))
 	f.stableGroup()
+	ask[kmsg.Response](f, consumerJoin("c", "a"))
 	f.commitCode(commitRequest("e", 0, 1))
 	p := f.transactor("x", txn.V1)
 	p.write(0, "v")
@@ -156,6 +157,9 @@ func (f *fixture) validRequest(key, version int16, id [16]byte) kmsg.Request {
 		values["TransactionalID"] = "new"
 	case k == kmsg.JoinGroup:
 		values["Name"] = "range"
+	case k == kmsg.ConsumerGroupHeartbeat, k == kmsg.ConsumerGroupDescribe:
+		values["Group"], values["Groups[]"], values["MemberID"] = "c", "c", "a"
+		values["MemberEpoch"], values["ServerAssignor"] = 1, "range"
 	case k == kmsg.OffsetFetch:
 		delete(values, "Groups[]") // they are structs
 	case k == kmsg.DeleteGroups, k == kmsg.OffsetDelete:

@@ -201,15 +201,6 @@ func TestDeleteGroupsAnswersOnceForEachGroup(t *testing.T) {
 	}
 }
 
-func TestTheNewGroupProtocolIsRefusedWithAHint(t *testing.T) {
-	f := startGroups(t)
-	r := ask[*kmsg.ConsumerGroupHeartbeatResponse](f, &kmsg.ConsumerGroupHeartbeatRequest{Version: 1})
-	if r.ErrorCode != 35 || !strings.Contains(*r.ErrorMessage, "group.protocol=classic") {
-		t.Error(r)
-	}
-	f.wantWarning("group.protocol=classic")
-}
-
 func TestAShareConsumerIsRefusedWithAHint(t *testing.T) {
 	f := startGroups(t)
 	r := ask[*kmsg.ShareGroupHeartbeatResponse](f, &kmsg.ShareGroupHeartbeatRequest{Version: 1})

@@ -37,7 +37,7 @@ func (b *Broker) narrateStarts(c call, groupID string, offsets []group.Offset) {
 		if m.ClientID != nameOrEmpty(c.ClientID) {
 			continue
 		}
-		assigned, name := m.Assigned(), b.nameOf(groupID, m.ID)
+		assigned, name := assignedTo(m), b.nameOf(groupID, m.ID)
 		for _, o := range offsets {
 			p := b.core.Partition(partitionOf(b.core.Metadata().Topic(o.Topic), o.Index))
 			if p == nil || o.Err != nil || !assigned[o.Partition] ||
@@ -51,6 +51,19 @@ func (b *Broker) narrateStarts(c call, groupID string, offsets []group.Offset) {
 			}
 		}
 	}
+}
+
+func assignedTo(m group.Member) map[group.Partition]bool {
+	if m.Consumer == nil {
+		return m.Assigned()
+	}
+	assigned := map[group.Partition]bool{}
+	for _, t := range m.Consumer.Assigned {
+		for _, index := range t.Partitions {
+			assigned[group.Partition{Topic: t.Topic, Index: index}] = true
+		}
+	}
+	return assigned
 }
 
 func startText(words narration.Language, p *broker.Partition, committed int64) string {
