@@ -24,7 +24,7 @@ help: ## list the targets
 
 # Not `go run`: it does not pass a termination signal on, and the server would stay.
 serve: ## build the site and serve it on 127.0.0.1 (PORT=8080, or the next free port)
-	@test -e .build/site || echo "the first build takes about a minute, later ones seconds"
+	@test -e .build/site || echo "the first build takes a minute or two, later ones seconds"
 	@$(QUICK_GO) build -o .build/site ./scripts/site
 	@exec .build/site serve -port $(PORT) -out $(OUT)
 
@@ -59,10 +59,10 @@ test: ## build the product and try each part once in Go, Node and Chromium (.ci/
 test-all: ## run all tests: also other browsers, hosts, installs, crash matrices, mutations
 	@go run ./scripts/ci -all
 
-test-kafka: ## compare with a real Apache Kafka 4.1.0; installs a JDK and Maven if they are missing
+test-kafka: ## compare with a real Kafka (KAFKA_VERSION=4.1.0 or 4.4.0); installs a JDK and Maven
 	@go run ./scripts/ci kafka
 
-test-cluster: ## compare with a real Kafka cluster of three brokers; installs what test-kafka does
+test-cluster: ## compare with a real Kafka cluster of three brokers (KAFKA_VERSION); installs the same
 	@go run ./scripts/ci cluster
 
 test-groups: ## run seven clients' group consumers and 20 kills against klog serve; installs the clients

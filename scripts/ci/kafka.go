@@ -17,6 +17,14 @@ var kafkaChecks = []step{
 		(*session).javaPrograms},
 }
 
+// newerKafkaChecks are `make test-kafka` on the newer release. The other suites compare the
+// reference's bytes, API versions and tool output.
+var newerKafkaChecks = []step{
+	{"java", "install a JDK and Maven if they are missing", (*session).installJava},
+	{"start", "download Kafka, compile its drivers and start it", (*session).kafkaStarts},
+	{"suites", "lessons against Kafka", (*session).kafkaLessons},
+}
+
 // clusterChecks are `make test-cluster`.
 var clusterChecks = []step{
 	{"java", "install a JDK and Maven if they are missing", (*session).installJava},
@@ -72,6 +80,10 @@ func (s *session) kafkaSuites() error {
 	}
 	return s.withKafka("-skip="+clusterTests, slices.DeleteFunc(strings.Fields(list),
 		func(p string) bool { return p == referee || p == clusterSuite })...)
+}
+
+func (s *session) kafkaLessons() error {
+	return s.withKafka("-skip="+clusterTests, referee+"/lessons")
 }
 
 func (s *session) clusterStarts() error { return s.withKafka("-run="+clusterTests, referee) }

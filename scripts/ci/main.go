@@ -28,6 +28,7 @@ import (
 	"strings"
 	"syscall"
 
+	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/internal/tree"
 )
 
@@ -60,6 +61,21 @@ var errUsage = errors.New("usage error")
 var otherLists = map[string][]step{"bench": benchmarks, "kafka": kafkaChecks, "groups": groupChecks,
 	"transactions": transactionChecks, "cluster": clusterChecks}
 
+// otherList returns the checks of one of otherLists, for the release that KAFKA_VERSION selects.
+func otherList(name string) ([]step, error) {
+	if err := recording.CheckLiveVersion(); err != nil {
+		return nil, err
+	}
+	switch {
+	case recording.LiveVersion() == recording.ReferenceVersion, name == "cluster":
+		return otherLists[name], nil
+	case name == "kafka":
+		return newerKafkaChecks, nil
+	}
+	return nil, fmt.Errorf("%s runs only with Kafka %s: unset KAFKA_VERSION", name,
+		recording.ReferenceVersion)
+}
+
 func run(ctx context.Context, args []string, stdout io.Writer) error {
 	if len(args) > 0 && args[0] == "fuzz" {
 		return fuzz(ctx, args[1:], stdout)
@@ -70,7 +86,12 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 	all := slices.Concat(ciChecks, slowChecks)
 	isTier := len(args) == 0 || otherLists[args[0]] == nil
 	if !isTier {
-		all, args = otherLists[args[0]], args[1:]
+		var err error
+		all, err = otherList(args[0])
+		if err != nil {
+			return err
+		}
+		args = args[1:]
 	}
 	flags := flag.NewFlagSet("ci", flag.ContinueOnError)
 	only := flags.String("only", "", "comma-separated checks to run")

@@ -12,6 +12,7 @@ var newerAPI = strings.NewReplacer(
 	"kafka.common.record.", "kafka.common.record.internal.",
 	"kafka.common.utils.Exit", "kafka.common.utils.internals.Exit",
 	"log.closeHandlers()", "log.closeQuietly()",
+	"log.flush(true);", "log.prepareActiveSegmentForClose(); log.flush(true);",
 	"noCaching(), guard)", "noCaching(), guard, (short) version)",
 	"b.lastSeq)", "b.lastSeq())",
 	"b.lastOffset)", "b.lastOffset())",
