@@ -42,6 +42,9 @@ func assignorClasses(names string) string {
 func (p *player) consumer(s step) {
 	name, settings := s.subject(), maps.Clone(p.plan.consumer)
 	maps.Copy(settings, s.settings())
+	if settings["group.protocol"] == "consumer" {
+		dropClassicSettings(settings)
+	}
 	if old := p.consumerNamed(name); old != nil && !old.ended {
 		p.killConsumer(old)
 	}

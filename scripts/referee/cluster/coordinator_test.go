@@ -93,22 +93,12 @@ func (p *player) committed(s step) any {
 	return offset
 }
 
-func (p *player) describeGroup(s step) (*kmsg.DescribeGroupsResponseGroup, error) {
-	request := &kmsg.DescribeGroupsRequest{Version: 4, Groups: []string{p.asked(s).group}}
-	r, err := p.askCoordinator(request)
-	if err != nil {
-		return nil, err
-	}
-	group := &r.(*kmsg.DescribeGroupsResponse).Groups[0]
-	return group, kerr.ErrorForCode(group.ErrorCode)
-}
-
 func (p *player) groupState(s step) any {
 	group, err := p.describeGroup(s)
 	if err != nil {
 		return err
 	}
-	return group.State
+	return group.state
 }
 
 func (p *player) members(s step) any {
@@ -117,15 +107,15 @@ func (p *player) members(s step) any {
 		return err
 	}
 	var names []string
-	for _, m := range group.Members {
-		names = append(names, p.consumerWithID(m.ClientID).name)
+	for _, id := range group.clientIDs {
+		names = append(names, p.consumerWithID(id).name)
 	}
 	slices.Sort(names)
 	return names
 }
 
-// generation returns what a member believes, or else the group's latest generation in its log,
-// since no request returns that.
+// generation returns what a member believes, or else the group's epoch. For a classic group, it
+// reads the latest generation from the log, since no request returns that.
 func (p *player) generation(s step) any {
 	const groupKeyVersion = 2 // lower versions are the keys of commits
 	if s.has("--from") {
@@ -133,6 +123,10 @@ func (p *player) generation(s step) any {
 	}
 	if p.offsets == nil {
 		return errNoCoordinator
+	}
+	description, err := p.describeConsumerGroup(p.asked(s).group)
+	if err == nil {
+		return int64(description.epoch)
 	}
 	key := kmsg.GroupMetadataKey{Version: groupKeyVersion, Group: p.asked(s).group}
 	encodedKey := key.AppendTo(nil)

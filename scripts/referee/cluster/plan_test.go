@@ -169,6 +169,8 @@ func (p *plan) configure(setting string) bool {
 	case name == "offsets.retention.minutes":
 		p.cluster.Settings[name] = value
 		p.cluster.Settings["offsets.retention.check.interval.ms"] = "1000"
+	case name == "group.consumer.session.timeout.ms", name == "group.consumer.heartbeat.interval.ms":
+		p.setConsumerTimer(name, value)
 	case name == "partitions":
 		p.partitions = int32(number(value))
 	case name == "eligible.leader.replicas.version":

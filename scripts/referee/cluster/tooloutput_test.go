@@ -14,7 +14,7 @@ import (
 var (
 	columnHeading = regexp.MustCompile(`\S+( \(ID\))? *`)
 	memberUUID    = regexp.MustCompile(`-[0-9a-f]{8}(-[0-9a-f-]{27})?$`)
-	topicUUID     = regexp.MustCompile(`^[\w-]{22}$`)
+	base64UUID    = regexp.MustCompile(`^[\w-]{22}$`)
 	clientAddress = regexp.MustCompile(`^/\d+(\.\d+){3}$`)
 	brokerAddress = regexp.MustCompile(`^\S+:\d+  \((\d)\)$`)
 	brokerLetters = strings.NewReplacer("0", "A", "1", "B", "2", "C")
@@ -123,13 +123,16 @@ func normalizeTopic(lines []string, names *strings.Replacer) (table []string) {
 func normalizeCell(heading, cell string) string {
 	switch heading {
 	case "CONSUMER-ID":
-		return memberUUID.ReplaceAllString(cell, "-UUID")
+		if memberUUID.MatchString(cell) {
+			return memberUUID.ReplaceAllString(cell, "-UUID")
+		}
+		return base64UUID.ReplaceAllString(cell, "UUID") // a member of the consumer protocol
 	case "HOST":
 		return clientAddress.ReplaceAllString(cell, "/ADDRESS")
 	case "COORDINATOR (ID)":
 		return brokerLetters.Replace(brokerAddress.ReplaceAllString(cell, "$1"))
 	case "TopicId":
-		return topicUUID.ReplaceAllString(cell, "UUID")
+		return base64UUID.ReplaceAllString(cell, "UUID")
 	case "Leader", "Replicas", "Isr", "Elr", "LastKnownElr":
 		return brokerLetters.Replace(cell)
 	case "Configs": // Kafka lists them in the order of a hash table.

@@ -1,6 +1,7 @@
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -24,8 +26,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The application of a script's consumer, which polls, processes and commits. */
-final class ConsumerLoop extends Thread {
+/**
+ * The application of a script's consumer, which polls, processes and commits. It has a rebalance
+ * listener, so with either protocol it gives up a partition only within a poll.
+ */
+final class ConsumerLoop extends Thread implements ConsumerRebalanceListener {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerLoop.class);
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -48,7 +53,7 @@ final class ConsumerLoop extends Thread {
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
         consumer = new KafkaConsumer<>(command.settings(), bytes, bytes);
         if (command.partitions() == 0) {
-            consumer.subscribe(List.of(command.topic()));
+            consumer.subscribe(List.of(command.topic()), this);
         } else {
             consumer.assign(IntStream.range(0, command.partitions())
                 .mapToObj(p -> new TopicPartition(command.topic(), p)).toList());
@@ -65,7 +70,8 @@ final class ConsumerLoop extends Thread {
     void freeze() {
         CompletableFuture<Void> until = new CompletableFuture<>();
         thawed = until;
-        Object lock = consumerField("coordinator");
+        boolean isClassic = !"consumer".equals(command.settings().get("group.protocol"));
+        Object lock = consumerField(isClassic ? "coordinator" : "subscriptions");
         new Thread(() -> {
             synchronized (lock) {
                 until.join();
@@ -89,6 +95,16 @@ final class ConsumerLoop extends Thread {
         }
         consumer.close(CloseOptions.timeout(closeTimeout));
         reportPositions(Map.of(), -1);
+    }
+
+    @Override
+    public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+        LOG.info("{} gets {}", command.client(), partitions);
+    }
+
+    @Override
+    public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+        LOG.info("{} gives up {}", command.client(), partitions);
     }
 
     private void pollAndProcess() throws InterruptedException, ExecutionException {
@@ -190,10 +206,12 @@ final class ConsumerLoop extends Thread {
     private void observePositions() {
         SubscriptionState state = (SubscriptionState) consumerField("subscriptions");
         Map<Integer, Long> positions = new HashMap<>();
-        for (TopicPartition p : consumer.assignment()) {
-            SubscriptionState.FetchPosition valid = state.validPosition(p);
-            long previous = reportedPositions.getOrDefault(p.partition(), -1L);
-            positions.put(p.partition(), valid == null ? previous : valid.offset);
+        synchronized (state) { // with the consumer protocol, another thread changes it
+            for (TopicPartition p : state.assignedPartitions()) {
+                SubscriptionState.FetchPosition valid = state.validPosition(p);
+                long previous = reportedPositions.getOrDefault(p.partition(), -1L);
+                positions.put(p.partition(), valid == null ? previous : valid.offset);
+            }
         }
         reportPositions(positions, consumer.groupMetadata().generationId());
     }
@@ -207,7 +225,7 @@ final class ConsumerLoop extends Thread {
         reportedGeneration = generation;
     }
 
-    /** Returns a private field of the ClassicKafkaConsumer behind the consumer. */
+    /** Returns a private field of the protocol's implementation behind the consumer. */
     private Object consumerField(String name) {
         return privateField(privateField(consumer, "delegate"), name);
     }
