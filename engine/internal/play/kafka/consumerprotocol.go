@@ -35,6 +35,7 @@ func (l *consumerProtocol) runBackground() {
 			return
 		case !l.isInPoll && l.wakeup.dueOrSchedule(l.Member.PollDeadlineMs()):
 			l.member.LeaveAtPollDeadline()
+			l.nextHeartbeatMs = 0
 		case l.isHeartbeatDue():
 			l.sendHeartbeat()
 		default:
@@ -81,6 +82,8 @@ func (l *consumerProtocol) handleHeartbeatError(code kerr.Code) {
 		coordinatorLoadInProgress: // the link has set a back-off
 	case kerr.UnknownMemberID, kerr.FencedMemberEpoch:
 		l.member.Dismiss(code)
+		// The join may be fenced too, until the old session expires. Java would repeat it in a busy loop.
+		l.nextHeartbeatMs = max(l.nextHeartbeatMs, l.cluster.NowMs()+consumerBackoffMs)
 	default:
 		l.fatalError = code
 		l.member.DropOut()
@@ -116,7 +119,6 @@ func (l *consumerProtocol) join() {
 	l.commitsFirst = false
 	l.autoCommitIfDue()
 	l.member.Join()
-	l.nextHeartbeatMs = 0
 	l.runBackground()
 }
 

@@ -225,6 +225,8 @@ func (r *Reporter) memberEvent(m *model.Run, e event.MemberEvent) {
 		if m.Settings.UsesConsumerProtocol {
 			it.Java = "Consumer poll timeout has expired"
 		}
+	case e.Kind == event.Dismissed && m.Settings.UsesConsumerProtocol:
+		r.heartbeatRefused(e.Err)
 	case e.Kind == event.Taken && hasAny:
 		r.tellShared(nil, "take", Takes)
 	case e.Kind == event.Taken && len(e.Kept) == 0 && m.Settings.UsesConsumerProtocol:

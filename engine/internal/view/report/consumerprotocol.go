@@ -63,11 +63,19 @@ func (r *Reporter) targetComputed(g event.Group) {
 		if names == nil {
 			names = []string{r.say("nothing", "ไม่ได้ partition")}
 		}
-		shares = append(shares, r.memberName(r.model.Run(share.Member))+" "+strings.Join(names, ", "))
+		member := r.memberName(r.model.Run(share.Member))
+		shares = append(shares, member+" ("+strings.Join(names, ", ")+")")
 	}
 	r.tell("group", "The coordinator sets the target assignment of {3} for epoch {4}: {5}.",
 		"coordinator กำหนด target assignment ของ group {3} ใน epoch {4}: {5}",
-		g.Name, itoa(int64(g.Generation)), strings.Join(shares, r.say("; ", " · ")))
+		g.Name, itoa(int64(g.Generation)), list(r.words, shares))
+}
+
+func (r *Reporter) heartbeatRefused(code kerr.Code) {
+	it := r.tell("refuse", "A heartbeat of {0} gets {3}, so it has to join again.",
+		"heartbeat ของ {0} ได้ {3} จึงต้อง join ใหม่", code.String())
+	it.Recurs = true
+	it.Error = code.String()
 }
 
 // tookNothing reports a member whose assignment is empty.

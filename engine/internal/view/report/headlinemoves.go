@@ -50,8 +50,8 @@ func (h *Headlines) whyNotMoved(m model.Move) string {
 	case isSilent(awaited):
 		return h.silentMember(awaited)
 	case m.Owner == nil:
-		return say("consumer {1} waits for {0}, which is free and comes with its next heartbeat",
-			"{0} ว่างแล้ว และ consumer {1} จะได้รับใน heartbeat ครั้งถัดไป")
+		return say("consumer {1} waits for {0}, which is free, but comes only with a heartbeat",
+			"{0} ว่างแล้ว แต่ consumer {1} ต้องรอรับผ่าน heartbeat")
 	case m.Owner == m.To:
 		return say("consumer {1} waits for {0}, which it can take only in a poll",
 			"consumer {1} ได้สิทธิ์อ่าน {0} แล้ว แต่รับได้เฉพาะตอน poll")
