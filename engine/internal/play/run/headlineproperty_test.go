@@ -302,7 +302,7 @@ func (w *witness) check(text string, seen map[string]bool) string {
 		return "it hides skipped records"
 	}
 	isKnown := false
-	for _, c := range headlineClaims {
+	for _, c := range slices.Concat(headlineClaims, moveClaims) {
 		words := c.pattern.FindStringSubmatch(text)
 		if words == nil {
 			continue
