@@ -204,12 +204,13 @@ func (p *player) handledBy(group string) map[int64]bool {
 func (p *player) skipped(s step) any {
 	var values []string
 	group := p.asked(s).group
-	handled := p.handledBy(group)
 	for _, of := range p.selected(s) {
 		next, err := p.fetchCommit(group, of)
 		if err != nil {
 			return err
 		}
+		p.call(command{Op: "events"}) // or the commit could be newer than the work that we know of
+		handled := p.handledBy(group)
 		first := next
 		for _, c := range slices.Backward(p.consumers) {
 			if offset, has := c.first[of.index]; has && c.group == group && c.topic == of.topic {
