@@ -12,12 +12,7 @@ type object = jsonenc.Object
 
 func (r *report) json() object {
 	worst := r.outcome(search.Lost).Worst.With(r.outcome(search.Skipped).Worst.Consumer)
-	var values, problems object
-	for _, k := range settings.Keys {
-		v := worst.Value(k.Name)
-		values = append(values, k.Name,
-			located(object{"value", v.Text, "source", string(v.Source)}, v.Position))
-	}
+	var problems object
 	for _, p := range search.Problems {
 		if r.outcomes != nil {
 			problems = append(problems, string(p), r.outcomeJSON(r.outcome(p)))
@@ -31,9 +26,28 @@ func (r *report) json() object {
 	if worst.Producer.IsAbsent {
 		client = worst.Consumer.Client()
 	}
-	return object{"client", string(client), "settings", values, "choices", r.choicesJSON(),
-		"warnings", warningsJSON(r.warnings()), "refused", orNull(r.Refused), "problems", problems,
-		"questions", questions}
+	return object{"client", string(client), "settings", settingsJSON(worst),
+		"choices", r.choicesJSON(), "warnings", warningsJSON(r.warnings()),
+		"refused", orNull(r.Refused), "problems", problems, "questions", questions}
+}
+
+// settingsJSON leaves out the settings of the other group protocol. Programs rely on the field
+// session.timeout.ms, so with the consumer protocol it has the timeout that the brokers set.
+func settingsJSON(c judge.Case) (values object) {
+	for _, k := range settings.Keys {
+		v := c.Value(k.Name)
+		if k.Name == settings.Session && c.Consumer.UsesConsumerProtocol() {
+			v = c.Value(settings.GroupSession)
+			if v.Source != settings.Unknown {
+				v.Source = settings.Implied
+			}
+		} else if !k.AppliesTo(c.Consumer.Text(settings.GroupProtocol)) {
+			continue
+		}
+		values = append(values, k.Name,
+			located(object{"value", v.Text, "source", string(v.Source)}, v.Position))
+	}
+	return values
 }
 
 func warningsJSON(all []settings.Warning) (warnings jsonenc.List) {

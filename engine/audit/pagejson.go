@@ -84,7 +84,7 @@ func (r *report) questionJSON(q judge.Question) object {
 
 func (r *report) partJSON(p *settings.Part) object {
 	var all jsonenc.List
-	for _, k := range p.Keys() {
+	for _, k := range r.ShownKeys(p) {
 		v := p.Values[k.Name]
 		label, isMain := mainSettings[k.Name]
 		if k.Name == settings.Async {

@@ -78,7 +78,7 @@ func (r *report) warnings() []settings.Warning {
 	}
 	for _, p := range r.Parts {
 		adjusted := judge.FirstCase(r.Settings).With(p).Config().Adjusted()
-		for _, k := range p.Keys() {
+		for _, k := range r.ShownKeys(p) {
 			if text := adjusted[k.Name]; text != "" {
 				w := settings.Warning{Setting: k.Name, Position: p.Values[k.Name].Position,
 					Message: r.Language.Say("The search uses {0}={1}, the nearest that it can play.",

@@ -176,7 +176,7 @@ func (p *printer) writeSettings() {
 		p.WriteString("\n")
 		p.paragraph("", p.describe(part))
 		table := tabwriter.NewWriter(p, 0, 0, 2, ' ', 0)
-		for _, k := range part.Keys() {
+		for _, k := range p.ShownKeys(part) {
 			v := part.Values[k.Name]
 			source := cmp.Or(p.where(v.Position), p.Language.Say(string(v.Source), thaiSources[v.Source]))
 			if part.IsOpen(k.Name) {

@@ -16,8 +16,11 @@ var (
 	numberToken  = Pattern(`^-?\d[\d_]*(\.\d+)?[Ll]?$`)
 	pairToken    = Pattern(`^"([\w.-]+)=([\w-]+)"$`)
 	enumToken    = Pattern(
-		`^(?::|(?:Confluent\.Kafka\.)?(?:Acks|AutoOffsetReset|OffsetResetStrategy)\.)` +
+		`^(?::|(?:Confluent\.Kafka\.)?(?:Acks|AutoOffsetReset|OffsetResetStrategy|GroupProtocol)\.)` +
 			`(\w+)(?:\.toString\(\)|\.name\(\)\.toLowerCase\(\))?$`)
+
+	// Java takes a group protocol in either case, so any way to get the constant's name will do.
+	protocolToken = Pattern(`^GroupProtocol\.(CLASSIC|CONSUMER)\.(name|toString)\b[\w.()]*$`)
 
 	enumAcks  = map[string]string{"None": "0", "Leader": "1"}
 	constants = map[string]string{"true": "true", "True": "true", "Boolean.TRUE": "true",
@@ -269,6 +272,8 @@ func evaluate(expression string) (text string, isComputed bool) {
 		return strings.TrimRight(strings.ReplaceAll(bare, "_", ""), "Ll"), false
 	case constants[bare] != "":
 		return constants[bare], false
+	case protocolToken().MatchString(expression):
+		return strings.ToLower(strings.Split(expression, ".")[1]), false
 	case enum != nil:
 		return cmp.Or(enumAcks[enum[1]], strings.ToLower(enum[1])), false
 	}

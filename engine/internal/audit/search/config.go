@@ -33,6 +33,8 @@ var ranges = map[string][2]int64{
 	settings.CommitInterval: {100, 60_000},
 	settings.PollInterval:   {6000, 1 << 31},
 	settings.Session:        {6000, 120_000},
+	settings.GroupSession:   {6000, 120_000},
+	settings.GroupHeartbeat: {500, 15_000},
 }
 
 // Adjusted returns, for each value that the search cannot play, the nearest that it uses instead.
@@ -50,6 +52,7 @@ func (c Config) Adjusted() map[string]string {
 	n[settings.DeliveryTimeout] = deliveryMs
 	n[settings.RequestTimeout] = min(n[settings.RequestTimeout], deliveryMs-n[settings.Linger])
 	n[settings.Linger] = min(n[settings.Linger], n[settings.RequestTimeout]-holdMs-spacingMs)
+	n[settings.GroupHeartbeat] = min(n[settings.GroupHeartbeat], n[settings.GroupSession]-second)
 
 	changes := map[string]string{}
 	for name, value := range n {
@@ -91,10 +94,14 @@ func (c Config) check() error {
 // encode returns what matters to a scope, as one word: the values in the order of settings.Keys,
 // where a default is empty, and then CommitsOnAssignment.
 func (c Config) encode(s scope) string {
+	protocol := settings.ClassicProtocol
+	if s == ofConsumer {
+		protocol = c.Values[settings.GroupProtocol]
+	}
 	var text strings.Builder
 	for _, k := range settings.Keys {
 		value := c.Values[k.Name]
-		if value != k.Default && (s == ofConsumer || k.Side != scan.Consumer) {
+		if value != k.Default && k.AppliesTo(protocol) && (s == ofConsumer || k.Side != scan.Consumer) {
 			text.WriteString(value)
 		}
 		text.WriteByte(',')

@@ -38,6 +38,10 @@ var choices = map[string]string{
 	settings.PollInterval:    "300000 300000 6000 30000",
 	settings.Session:         "45000 45000 6000 10000",
 	settings.Commits:         "after-work after-work after-work before-work",
+	settings.GroupProtocol:   "classic classic consumer",
+	settings.RemoteAssignor:  "uniform range",
+	settings.GroupSession:    "45000 45000 6000 60000",
+	settings.GroupHeartbeat:  "5000 5000 1000 15000",
 }
 
 func randomSettings(seed uint64) string {
@@ -88,7 +92,8 @@ func TestPruningChangesNoVerdict_CI(t *testing.T) {
 	if !testing.Short() {
 		all = append(all, careful, careful+oneInFlight, careful+"retries=100", careless+spring,
 			plain+"acks=0", librdkafka, "min.insync.replicas=3", "replication.factor=1",
-			"replication.factor=1 auto.offset.reset=none linger.ms=500 retries=1")
+			"replication.factor=1 auto.offset.reset=none linger.ms=500 retries=1",
+			careful+consumerProtocol)
 		for seed := range *pruningSeeds {
 			all = append(all, randomSettings(seed))
 		}

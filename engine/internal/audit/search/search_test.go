@@ -21,6 +21,8 @@ const (
 	plain       = "enable.idempotence=false "
 	oneInFlight = settings.InFlight + "=1 "
 
+	consumerProtocol = "group.protocol=consumer "
+
 	spring     = "enable.auto.commit=false commits-on-assignment "
 	librdkafka = plain + settings.InFlight + "=1000000 delivery.timeout.ms=300000 " +
 		"max.poll.records=1 consumer.commits=before-work "
@@ -135,7 +137,8 @@ func TestVerdictsFollowFromKafkasGuarantees_CI(t *testing.T) {
 func TestDefaultsAreThoseOfKafkaMode(t *testing.T) {
 	all := map[scan.Side]string{}
 	for _, k := range settings.Keys {
-		if k.Name != settings.Replicas && k.Name != settings.Commits {
+		if k.Name != settings.Replicas && k.Name != settings.Commits &&
+			(k.Side == scan.Broker || k.AppliesTo(settings.ClassicProtocol)) {
 			all[k.Side] += " " + k.Name + "=" + k.Default
 		}
 	}
@@ -184,6 +187,11 @@ func TestOtherSettingsChangeTheVerdict_CI(t *testing.T) {
 		"session.timeout.ms=10000 consumer.commits=before-work": {Skipped: 1, Repeated: 1},
 
 		spring + "consumer.commits=before-work min.insync.replicas=2": {Skipped: 1, Repeated: never},
+
+		consumerProtocol:                                    {Skipped: 1, Repeated: 1},
+		consumerProtocol + careful:                          {Skipped: never, Repeated: 1},
+		consumerProtocol + careful + librdkafka:             {Skipped: 1, Repeated: 1},
+		consumerProtocol + spring + "min.insync.replicas=2": {Skipped: never, Repeated: 1},
 	} {
 		check(t, words, depth(), want)
 	}
@@ -217,6 +225,7 @@ func TestEveryHistorySettlesAtTheEndsOfAllRanges_CI(t *testing.T) {
 		}
 	}
 	for words, faults := range map[string]int{least: depth(), most: 1, "": depth(),
+		consumerProtocol + least: 1, consumerProtocol + most: 1, consumerProtocol: 1,
 		librdkafka + "acks=0 replication.factor=2 delivery.timeout.ms=1": depth()} {
 		for _, s := range []*setup{setupOf(words, ofProducer), setupOf(words, ofConsumer)} {
 			for _, h := range s.histories(faults, "") {

@@ -105,6 +105,10 @@ var franzGo = &library{
 		{name: "AutoCommitMarks", setting: AutoCommit, isCall: true, means: "true"},
 		{name: "AutoCommitInterval", setting: CommitInterval, isCall: true},
 		{name: "SessionTimeout", setting: Session, isCall: true},
+		{name: "ServerSideBalancer", setting: GroupProtocol, isCall: true, means: ConsumerProtocol},
+		{name: "Balancers", setting: RemoteAssignor, isCall: true, spellings: []string{
+			"kgo.CooperativeStickyBalancer()", "uniform", "kgo.StickyBalancer()", "uniform",
+			"kgo.RangeBalancer()", "range"}},
 	},
 	defaults: values{InFlight: "1", Linger: "10", RetryBackoff: "250", DeliveryTimeout: noLimit,
 		Reset: "earliest"},

@@ -49,12 +49,8 @@ func resolveJavaProducer(p *Part) {
 
 // Source: ConsumerConfig.checkUnsupportedConfigsPostProcess, and Heartbeat.
 func resolveJavaConsumer(p *Part) {
-	for _, name := range []string{Session, heartbeat} {
-		if p.Text(groupProtocol) == "consumer" && p.isSet(name) && !p.Values[name].isLogged {
-			p.refuse("{0} cannot be used with group.protocol=consumer",
-				"{0} ใช้กับ group.protocol=consumer ไม่ได้", name)
-		}
-	}
+	p.refuseWith(ConsumerProtocol, Session, heartbeat, assignmentStrategy, shareAckMode)
+	p.refuseWith(ClassicProtocol, RemoteAssignor, shareAckMode)
 	if p.isKnown(heartbeat, Session) && p.Number(heartbeat) >= p.Number(Session) {
 		p.refuse("heartbeat.interval.ms must be below session.timeout.ms",
 			"heartbeat.interval.ms ต้องน้อยกว่า session.timeout.ms")

@@ -37,6 +37,11 @@ const (
 	PollInterval   = "max.poll.interval.ms"
 	Session        = "session.timeout.ms"
 	Commits        = "consumer.commits" // AfterWork or BeforeWork
+
+	GroupProtocol  = "group.protocol" // ClassicProtocol or ConsumerProtocol
+	RemoteAssignor = "group.remote.assignor"
+	GroupSession   = "group.consumer.session.timeout.ms"
+	GroupHeartbeat = "group.consumer.heartbeat.interval.ms"
 )
 
 // The values of Commits: whether a record's offset can be committed before its work is done.
@@ -51,7 +56,6 @@ const (
 	OffsetStore     = "enable.auto.offset.store"
 	Async           = "kafka-go.async"
 	completion      = "kafka-go.completion"
-	groupProtocol   = "group.protocol"
 	ackMode         = "spring.kafka.listener.ack-mode"
 	transactionalID = "transactional.id"
 )
@@ -98,13 +102,17 @@ var Keys = []Key{
 	{PollInterval, scan.Consumer, "300000", "", 1, maxInt},
 	{Session, scan.Consumer, "45000", "", 0, maxInt},
 	{Commits, scan.Consumer, AfterWork, AfterWork + "|" + BeforeWork, 0, 0},
+
+	{GroupProtocol, scan.Consumer, ClassicProtocol, ClassicProtocol + "|" + ConsumerProtocol, 0, 0},
+	{RemoteAssignor, scan.Consumer, "uniform", "uniform|range", 0, 0},
+	{GroupSession, scan.Broker, "45000", "", 1, maxInt},
+	{GroupHeartbeat, scan.Broker, "5000", "", 1, maxInt},
 }
 
 var allKeys = slices.Concat(Keys, []Key{
 	{heartbeat, scan.Consumer, "3000", "", 0, maxInt},
 	{Async, scan.Producer, "false", booleans, 0, 0},
 	{completion, scan.Producer, "false", booleans, 0, 0},
-	{groupProtocol, scan.Consumer, "classic", "classic|consumer", 0, 0},
 	{OffsetStore, scan.Consumer, "true", booleans, 0, 0},
 	{ackMode, scan.Consumer, "batch", "record|batch|time|count|count_time|manual|manual_immediate",
 		0, 0},
@@ -117,7 +125,7 @@ var assumptions = map[string]string{Replicas: "3", ELR: "1", Commits: AfterWork}
 // the values at which they change nothing.
 var unmodelled = map[string]string{
 	transactionalID: "", "processing.guarantee": "", "isolation.level": "read_uncommitted",
-	groupProtocol: "classic", "group.instance.id": "", "cleanup.policy": "delete",
+	"group.instance.id": "", "cleanup.policy": "delete",
 	"retention.ms": "-1|604800000", "retention.bytes": "-1", "log.retention.hours": "-1|168",
 	"log.retention.minutes": "-1", "flush.ms": itoa(maxLong),
 }
@@ -168,7 +176,7 @@ func (k Key) parse(text string) (string, bool) {
 	case k.choices == "":
 		n, err := strconv.ParseInt(text, 10, 64)
 		return itoa(n), err == nil && n >= k.min && n <= k.max
-	case k.choices == booleans, k.Name == groupProtocol:
+	case k.choices == booleans, k.Name == GroupProtocol:
 		text = strings.ToLower(text)
 	case k.Name == Acks && text == "-1":
 		text = "all"

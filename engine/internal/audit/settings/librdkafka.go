@@ -59,6 +59,9 @@ func spellInDotNet(name, text string) string {
 }
 
 func convertAsLibrdkafka(k Key, text string) string {
+	if k.Name == RemoteAssignor { // it goes to the broker as it is
+		return text
+	}
 	switch text = strings.ToLower(text); {
 	case k.Name == Reset:
 		return cmp.Or(librdkafkaResets[text], text)
@@ -88,7 +91,9 @@ func resolveLibrdkafkaProducer(p *Part) {
 }
 
 func resolveLibrdkafkaConsumer(p *Part) {
-	if p.isKnown(PollInterval, Session) && p.Number(PollInterval) < p.Number(Session) {
+	p.refuseWith(ConsumerProtocol, Session, heartbeat, assignmentStrategy, protocolType)
+	isClassic := p.isKnown(GroupProtocol) && !p.UsesConsumerProtocol()
+	if isClassic && p.isKnown(PollInterval, Session) && p.Number(PollInterval) < p.Number(Session) {
 		p.refuse("max.poll.interval.ms must be at least session.timeout.ms",
 			"max.poll.interval.ms ต้องไม่น้อยกว่า session.timeout.ms")
 	}

@@ -29,6 +29,7 @@ func listNames() (names []string, squashed map[string]string) {
 	for _, table := range []map[string]string{unmodelled, brokerNames, librdkafkaNames} {
 		names = append(names, slices.Sorted(maps.Keys(table))...)
 	}
+	names = append(names, presenceOnly...)
 	squashed = map[string]string{"minisr": MinISR, "idempotent": Idempotence,
 		"maxinflightrequests": InFlight, "requiredacks": Acks}
 	for _, name := range names {
@@ -60,7 +61,7 @@ func sideOf(name string) scan.Side {
 		return k.Side
 	case isOneOf(name, "transactional.id|key.serializer|value.serializer"):
 		return scan.Producer
-	case isOneOf(name,
+	case slices.Contains(presenceOnly, name), isOneOf(name,
 		"group.id|group.instance.id|isolation.level|key.deserializer|value.deserializer"):
 		return scan.Consumer
 	}

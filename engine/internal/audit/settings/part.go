@@ -83,7 +83,8 @@ func (p *Part) Keys() (keys []Key) {
 	for _, k := range allKeys {
 		isListed := slices.Contains(Keys, k) || p.Values[k.Name].Source != Default
 		isForeign := p.IsJava() && isOnlyOfLibrdkafka(k.Name)
-		if k.part() == p.Side && isListed && !isForeign {
+		isOfOtherProtocol := k.Side == scan.Consumer && !k.AppliesTo(p.Text(GroupProtocol))
+		if k.part() == p.Side && isListed && !isForeign && !isOfOtherProtocol {
 			keys = append(keys, k)
 		}
 	}

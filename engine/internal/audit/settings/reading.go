@@ -114,7 +114,7 @@ func (r *reading) readEntries(entries []scan.Entry) {
 	r.findTopicBlocks(entries)
 	readers := []func(candidate) bool{r.readLink, r.readStrimzi, r.readTopicBlock, r.readSpring,
 		r.readCloudStream, r.readSmallRye, r.readConnect, r.readBrokerVariable,
-		r.readShipper, r.readProperty}
+		r.readShipper, r.readGroupConfig, r.readProperty}
 	var code []scan.Entry
 	for _, e := range entries {
 		c := newCandidate(e)

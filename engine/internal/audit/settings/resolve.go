@@ -24,9 +24,7 @@ func (p *Part) resolve() {
 	case scan.Producer:
 		p.resolveProducer()
 	case scan.Consumer:
-		if p.library.resolveConsumer != nil {
-			p.library.resolveConsumer(p)
-		}
+		p.resolveConsumer()
 	}
 	for _, k := range allKeys {
 		if v := p.Values[k.Name]; v.Source == Unknown && v.Line > 0 && v.refusal+v.note == "" {

@@ -45,6 +45,7 @@ type Value struct {
 	written  string // the name that the text has for it, if that is no secret
 	syntax   string // of its entry
 	isLogged bool   // so a default is no sign that somebody has set it
+	isCustom bool   // it is certainly set, but to a name that only the brokers may know
 	refusal  string // why the client would not start with what the text has
 	note     string // a warning that an override makes void
 }

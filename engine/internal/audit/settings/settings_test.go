@@ -141,7 +141,7 @@ func TestWhatEachClientImpliesAndRefuses(t *testing.T) {
 		{Java, "request.required.acks=1", "acks=all unknown"},
 		{Java, "request.required.acks=-1", "acks=all default"},
 		{Java, "group.protocol=CONSUMER session.timeout.ms=30000", "cannot be used with"},
-		{Java, "group.protocol=consumer", "session.timeout.ms=45000 default"},
+		{Java, "group.protocol=consumer", GroupSession + "=45000 default"},
 		{Librdkafka, "max.poll.records=50", "max.poll.records=1 implied"},
 		{Java, "acks=1", "replication.factor=3 assumed"},
 		{Java, "acks=1 enable.idempotence=true", "needs acks=all"},

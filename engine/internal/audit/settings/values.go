@@ -22,7 +22,11 @@ func (r *reading) alternativesOf(d *draft) alternatives {
 		if isOn && c.name == transactionalID && !c.IsComputed && !c.IsConditional {
 			all[transactionalID] = []Value{{Source: FromFile}}
 		}
-		usesBrokersDefault := c.name == Replicas && c.Value == "-1"
+		if slices.Contains(presenceOnly, c.name) && !r.isUnset(c) {
+			all[c.name] = []Value{r.presenceOf(c)}
+		}
+		usesBrokersDefault := c.name == Replicas && c.Value == "-1" ||
+			c.name == RemoteAssignor && r.isUnset(c)
 		if _, isModelled := findKey(c.name); isModelled && !usesBrokersDefault {
 			byName[c.name] = append(byName[c.name], c)
 		}
@@ -147,6 +151,12 @@ func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 			v.note = l.Say("{0}={1} is a placeholder's default. The environment may override it.",
 				"{0}={1} เป็นค่า default ของ placeholder ซึ่งอาจถูก override ด้วย env", k.Name, parsed)
 		}
+	case k.Name == RemoteAssignor:
+		v.isCustom = true
+		v.note = l.Say("This assignor is neither uniform nor range, so the consumer fails unless the "+
+			"brokers' group.consumer.assignors has it.", "assignor นี้ไม่ใช่ uniform หรือ range "+
+			"consumer จะใช้งานไม่ได้ถ้า group.consumer.assignors ของ broker ไม่มีตัวนี้")
+	case k.Name == GroupProtocol && lib == otherClient: // Kafka Streams has a protocol of its own
 	case reachesClientAsIs:
 		v.refusal = l.Say("{0} at {1} must be {2}", "{0} ที่ {1} ต้องเป็น {2}",
 			k.Name, Where(c.Position, l), k.usage(l))
