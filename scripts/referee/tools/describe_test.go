@@ -19,6 +19,8 @@ var replacements = []struct {
 	{regexp.MustCompile(`(TopicId|Cluster ID): \S+`), "$1: (id)"},
 	{regexp.MustCompile(`(executing topic command : |failed due to \S+Exception: ).+`), "${1}(text)"},
 	{regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`), "(uuid)"},
+	// In the consumer protocol, the client makes up its member id.
+	{regexp.MustCompile(` [\w+/-]{22}=* ((one )?/127)`), " (member) $1"},
 	{regexp.MustCompile(`(Timestamp(?:Ms)?["=:]+|CreateTime: )\d{13}`), "${1}(time)"},
 	// The formatters end no line.
 	{regexp.MustCompile(`\}\{"key"`), "}\n{\"key\""},

@@ -8,17 +8,36 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
+// memberOptions are the words that may follow "join GROUP TOPIC".
+var memberOptions = map[string]kgo.Opt{
+	"consumer-protocol": kgo.ServerSideBalancer(),
+	"uniform":           kgo.Balancers(kgo.StickyBalancer()),
+	"static":            kgo.InstanceID("one"),
+}
+
 // startMember returns a consumer once its group has assigned it partitions. It commits nothing.
-func startMember(t *testing.T, addr, group, topic string) *kgo.Client {
+// The arguments are those of "join".
+func startMember(t *testing.T, addr string, args []string) *kgo.Client {
+	group, topic := args[0], args[1]
 	assigned := make(chan struct{}, 1)
-	client, err := kgo.NewClient(kgo.SeedBrokers(addr), kgo.ConsumerGroup(group),
+	options := []kgo.Opt{kgo.SeedBrokers(addr), kgo.ConsumerGroup(group),
 		kgo.ConsumeTopics(topic), kgo.Balancers(kgo.RangeBalancer()), kgo.DisableAutoCommit(),
-		kgo.OnPartitionsAssigned(func(context.Context, *kgo.Client, map[string][]int32) {
+		kgo.OnPartitionsAssigned(func(_ context.Context, _ *kgo.Client, added map[string][]int32) {
+			if len(added) == 0 {
+				return
+			}
 			select {
 			case assigned <- struct{}{}:
 			default:
 			}
-		}))
+		})}
+	for _, word := range args[2:] {
+		if memberOptions[word] == nil {
+			t.Fatalf("join does not know %q", word)
+		}
+		options = append(options, memberOptions[word])
+	}
+	client, err := kgo.NewClient(options...)
 	if err != nil {
 		t.Fatal(err)
 	}

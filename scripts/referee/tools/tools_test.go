@@ -121,7 +121,7 @@ func (b *target) run(t *testing.T, tools *realkafka.Tools, command string) recor
 	}
 	switch args[0] {
 	case "join":
-		b.member = startMember(t, b.addr, args[1], args[2])
+		b.member = startMember(t, b.addr, args[1:])
 		return recording.Facts{{Key: "member", Value: "assigned"}}
 	case "leave":
 		b.member.Close()
