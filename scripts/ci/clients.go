@@ -7,10 +7,10 @@ const clientsDir = "scripts/clients"
 
 // groupChecks are `make test-groups`.
 var groupChecks = []step{
-	{"tools", "install a JDK, Maven, kcat and kafka-python", (*session).installGroupTools},
+	{"tools", "install a JDK, Maven, kcat, kafka-python and pip", (*session).installGroupTools},
 	{"npm", "install the development tools of site/", (*session).installNpm},
-	{"clients", "the group consumers of seven clients, alone and mixed", (*session).groupClients},
-	{"kills", "a group reads 100,000 records through 20 kills", (*session).groupKills},
+	{"clients", "seven clients' group consumers, three with both protocols", (*session).groupClients},
+	{"kills", "groups of both protocols read 100,000 records through 20 kills", (*session).groupKills},
 }
 
 // transactionChecks are `make test-transactions`.
@@ -28,9 +28,22 @@ func (s *session) transactionClients() error {
 
 func (s *session) streamsKills() error { return s.withClients("all", "-v", "-run=^TestStreams") }
 
+// clientsPip is pip in the Python that has the system's clients, which may not be the default one.
+var clientsPip = need{"pip", (*session).hasClientsPip, []string{"python3-pip"},
+	"install pip for the Python that has kafka-python"}
+
+func (s *session) hasClientsPip() bool {
+	python := s.python()
+	if python == "" {
+		return false
+	}
+	_, err := s.ask(program(python, "-c", "import pip"))
+	return err == nil
+}
+
 // installGroupTools fails if one is missing: the run would pass without the clients.
 func (s *session) installGroupTools() error {
-	return errors.Join(s.checkNode(), s.mustInstall(jdk, maven, kcat, kafkaPython))
+	return errors.Join(s.checkNode(), s.mustInstall(jdk, maven, kcat, kafkaPython, clientsPip))
 }
 
 func (s *session) needClients() error {

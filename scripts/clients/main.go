@@ -1,14 +1,19 @@
 // Command clients drives Go client libraries for the tests in scripts/klog. It is a module of its
 // own, so that the main one does not require these libraries.
 //
-//	clients franz-go|sarama|kafka-go ADDRESS GROUP TOPIC
+//	clients franz-go|sarama|kafka-go ADDRESS GROUP TOPIC [NAME=VALUE ...]
 //	clients transactions ADDRESS
 //
 // transactions.go describes the second form. The first runs the library's usual group consumer.
 // Every client's driver behaves alike. It keeps the library's default settings, but starts at the
 // earliest offset, and prints each record's value on a line. When standard input ends, it closes
-// the consumer and exits with status 0. The other drivers are kcat.sh and kafka_python.py here,
-// site/tests/clients/kafkajs.js and scripts/internal/realkafka/java/GroupConsumer.java.
+// the consumer and exits with status 0. The other drivers are kcat.sh, kafka_python.py and
+// confluent_group.py here, site/tests/clients/kafkajs.js and
+// scripts/internal/realkafka/java/GroupConsumer.java.
+//
+// The drivers of franz-go, confluent-kafka and Java also take settings by Java's names, and read a
+// TOPIC that starts with ^ as a regex. With enable.auto.commit=false, the last two commit after
+// each poll, and print "committed PARTITION@OFFSET ..." or "failed".
 package main
 
 import (
@@ -18,14 +23,16 @@ import (
 	"io"
 	"log"
 	"os"
+	"strings"
 
 	"github.com/IBM/sarama"
 	"github.com/segmentio/kafka-go"
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-var drivers = map[string]func(ctx context.Context, addr, group, topic string) error{
-	"franz-go": runFranzGo, "sarama": runSarama, "kafka-go": runKafkaGo}
+const usage = `usage: clients franz-go ADDRESS GROUP TOPIC [NAME=VALUE ...]
+       clients sarama|kafka-go ADDRESS GROUP TOPIC
+       clients transactions ADDRESS`
 
 func main() {
 	if len(os.Args) == 3 && os.Args[1] == "transactions" {
@@ -34,23 +41,68 @@ func main() {
 		}
 		return
 	}
-	if len(os.Args) != 5 || drivers[os.Args[1]] == nil {
-		log.Fatal("usage: clients franz-go|sarama|kafka-go ADDRESS GROUP TOPIC\n" +
-			"       clients transactions ADDRESS")
+	if len(os.Args) < 5 {
+		log.Fatal(usage)
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	go func() {
 		defer stop()
 		io.Copy(io.Discard, os.Stdin)
 	}()
-	if err := drivers[os.Args[1]](ctx, os.Args[2], os.Args[3], os.Args[4]); err != nil {
+	if err := runConsumer(ctx, os.Args[1:]); err != nil {
 		log.Fatal(err)
 	}
 }
 
-func runFranzGo(ctx context.Context, addr, group, topic string) error {
-	client, err := kgo.NewClient(kgo.SeedBrokers(addr), kgo.ConsumerGroup(group),
-		kgo.ConsumeTopics(topic))
+func runConsumer(ctx context.Context, args []string) error {
+	client, addr, group, topic, settings := args[0], args[1], args[2], args[3], args[4:]
+	switch {
+	case client == "franz-go":
+		return runFranzGo(ctx, addr, group, topic, settings)
+	case client == "sarama" && len(settings) == 0:
+		return runSarama(ctx, addr, group, topic)
+	case client == "kafka-go" && len(settings) == 0:
+		return runKafkaGo(ctx, addr, group, topic)
+	}
+	return errors.New(usage)
+}
+
+// franzGoOptions translates Java's settings. The last value of a setting counts.
+func franzGoOptions(settings []string) (options []kgo.Opt, _ error) {
+	isServerSide := false
+	for _, setting := range settings {
+		name, value, _ := strings.Cut(setting, "=")
+		switch {
+		case name == "client.id":
+			options = append(options, kgo.ClientID(value))
+		case name == "group.instance.id":
+			options = append(options, kgo.InstanceID(value))
+		case name == "group.protocol":
+			isServerSide = value == "consumer"
+		case setting == "group.remote.assignor=uniform":
+			options = append(options, kgo.Balancers(kgo.StickyBalancer()))
+		case setting == "group.remote.assignor=range":
+			options = append(options, kgo.Balancers(kgo.RangeBalancer()))
+		default:
+			return nil, fmt.Errorf("the driver of franz-go does not know %s", setting)
+		}
+	}
+	if isServerSide {
+		options = append(options, kgo.ServerSideBalancer())
+	}
+	return options, nil
+}
+
+func runFranzGo(ctx context.Context, addr, group, topic string, settings []string) error {
+	options, err := franzGoOptions(settings)
+	if err != nil {
+		return err
+	}
+	if strings.HasPrefix(topic, "^") {
+		options = append(options, kgo.ConsumeRegex())
+	}
+	client, err := kgo.NewClient(append(options, kgo.SeedBrokers(addr), kgo.ConsumerGroup(group),
+		kgo.ConsumeTopics(topic))...)
 	if err != nil {
 		return err
 	}

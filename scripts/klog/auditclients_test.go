@@ -51,10 +51,9 @@ func (p producerTemplate) install(t *testing.T) (commands [][]string) {
 	}
 	for _, release := range p.releases {
 		dir := t.TempDir()
-		pip := exec.CommandContext(within(t), python(), "-m", "pip", "install", "--target", dir, release)
-		out, err := pip.CombinedOutput()
+		err := pipInstall(dir, release)
 		if err != nil {
-			t.Fatalf("installing %s: %v\n%s", release, err, out)
+			t.Fatal(err)
 		}
 		commands = append(commands, []string{"env", "PYTHONPATH=" + dir, python()})
 	}
@@ -183,8 +182,9 @@ type auditReport struct {
 	Settings        map[string]struct{ Value, Source string }
 }
 
-func auditFile(t *testing.T, path string) (report auditReport) {
+func auditFile(t *testing.T, path string, flags ...string) (report auditReport) {
 	cmd := exec.CommandContext(within(t), "klog", "audit", path, "--faults", "0", "--format", "json")
+	cmd.Args = append(cmd.Args, flags...)
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	out, exitErr := cmd.Output()

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"strings"
 	"sync"
 	"syscall"
+	"time"
 
 	"kaenlog/scripts/internal/procgroup"
 	"kaenlog/scripts/internal/realkafka"
@@ -28,12 +30,36 @@ var goDriver = sync.OnceValues(func() (string, error) {
 	return path, nil
 })
 
+// confluentKafka is pinned, and brings librdkafka 2.16. A system's package may be older than 2.12,
+// the first release in which the consumer protocol is generally available.
+const confluentKafka = "confluent-kafka==2.16.2"
+
+// installConfluentKafka returns the directory that has the package.
+var installConfluentKafka = sync.OnceValues(func() (string, error) {
+	dir, _ := filepath.Abs("../../.build/tools/confluent-kafka")
+	return dir, errors.Join(os.RemoveAll(dir), pipInstall(dir, confluentKafka))
+})
+
+func pipInstall(dir, release string) error {
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+	defer cancel()
+	pip := exec.CommandContext(ctx, python(), "-m", "pip", "install", "--target", dir, release)
+	out, err := pip.CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("installing %s: %w\n%s", release, err, out)
+	}
+	return nil
+}
+
 // driverCommand returns the start of the command line of a client's driver, which
 // scripts/clients/main.go describes.
 func driverCommand(client string) ([]string, error) {
 	switch client {
 	case "librdkafka":
 		return []string{"sh", "../clients/kcat.sh"}, nil
+	case "confluent-kafka":
+		dir, err := installConfluentKafka()
+		return []string{"env", "PYTHONPATH=" + dir, python(), "../clients/confluent_group.py"}, err
 	case "kafka-python":
 		return []string{python(), "../clients/kafka_python.py"}, nil
 	case "kafkajs":
@@ -66,9 +92,25 @@ type driver struct {
 
 func (g *testGroup) startDriver(client string, settings ...string) *driver {
 	g.t.Helper()
-	args, err := driverCommand(client)
+	return g.startDriverOn("t", client, settings...)
+}
+
+func (g *testGroup) startDriverOn(topic, client string, settings ...string) *driver {
+	g.t.Helper()
+	return g.startProgram(client, g.driverArgs(topic, client, settings...))
+}
+
+// driverArgs returns a member's command line. For the classic protocol it adds no setting, so that
+// the tests show what a client does by default.
+func (g *testGroup) driverArgs(topic, client string, settings ...string) []string {
+	g.t.Helper()
+	command, err := driverCommand(client)
 	g.must(err)
-	return g.startProgram(client, slices.Concat(args, []string{g.addr, "g", "t"}, settings))
+	args := []string{g.addr, "g", topic}
+	if g.protocol == consumerProtocol {
+		args = append(args, "group.protocol=consumer")
+	}
+	return slices.Concat(command, args, settings)
 }
 
 func (g *testGroup) startProgram(client string, args []string, env ...string) *driver {

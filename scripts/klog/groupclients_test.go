@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"syscall"
@@ -26,6 +27,7 @@ type testGroup struct {
 	args       []string
 	admin      *kgo.Client
 	partitions int32
+	protocol   string // that its members must use
 }
 
 func serveGroup(t *testing.T, partitions int32, args ...string) *testGroup {
@@ -36,7 +38,8 @@ func serveGroup(t *testing.T, partitions int32, args ...string) *testGroup {
 func serveGroupFor(t *testing.T, limit time.Duration, partitions int32, args ...string) *testGroup {
 	ctx, cancel := context.WithTimeout(t.Context(), limit)
 	t.Cleanup(cancel)
-	g := &testGroup{t: t, ctx: ctx, dir: t.TempDir(), partitions: partitions}
+	g := &testGroup{t: t, ctx: ctx, dir: t.TempDir(), partitions: partitions,
+		protocol: classicProtocol}
 	g.args = append(args, "--dir", g.dir, "--partitions", fmt.Sprint(partitions))
 	g.start()
 	return g
@@ -77,35 +80,70 @@ func (g *testGroup) await(check func() error) {
 	}
 }
 
+func (g *testGroup) createTopics(partitions int32, names ...string) {
+	g.t.Helper()
+	request := kmsg.NewPtrCreateTopicsRequest()
+	for _, name := range names {
+		request.Topics = append(request.Topics,
+			kmsg.CreateTopicsRequestTopic{Topic: name, NumPartitions: partitions, ReplicationFactor: 1})
+	}
+	response, err := request.RequestWith(g.ctx, g.admin)
+	g.must(err)
+	for _, topic := range response.Topics {
+		g.must(kerr.ErrorForCode(topic.ErrorCode))
+	}
+}
+
+// membership is a group's state, in either protocol.
+type membership struct {
+	state string
+	count int
+	owned map[string][]int32 // by member id
+}
+
+func (g *testGroup) classicMembership() (membership, error) {
+	response, err := (&kmsg.DescribeGroupsRequest{Groups: []string{"g"}}).RequestWith(g.ctx, g.admin)
+	if err != nil {
+		return membership{}, err
+	}
+	group := response.Groups[0]
+	m := membership{group.State, len(group.Members), map[string][]int32{}}
+	for _, member := range group.Members {
+		var assignment kmsg.ConsumerMemberAssignment
+		if assignment.ReadFrom(member.MemberAssignment) != nil {
+			continue // it is empty during a rebalance
+		}
+		for _, topic := range assignment.Topics {
+			m.owned[member.MemberID] = topic.Partitions
+		}
+	}
+	return m, nil
+}
+
 // awaitMembers waits until the group has settled with count members, and returns the partitions of
 // each by its member id. Every partition then has one owner.
 func (g *testGroup) awaitMembers(count int) (owned map[string][]int32) {
 	g.t.Helper()
+	describe := g.classicMembership
+	if g.protocol == consumerProtocol {
+		describe = g.consumerMembership
+	}
 	g.await(func() error {
-		response, err := (&kmsg.DescribeGroupsRequest{Groups: []string{"g"}}).RequestWith(g.ctx, g.admin)
+		g.wantProtocol()
+		m, err := describe()
 		if err != nil {
 			return err
 		}
-		group, all := response.Groups[0], []int32{}
-		owned = map[string][]int32{}
-		for _, member := range group.Members {
-			var assignment kmsg.ConsumerMemberAssignment
-			if assignment.ReadFrom(member.MemberAssignment) != nil {
-				continue // it is empty during a rebalance
-			}
-			for _, topic := range assignment.Topics {
-				owned[member.MemberID] = topic.Partitions
-				all = append(all, topic.Partitions...)
-			}
-		}
+		owned = m.owned
+		all := slices.Concat(slices.Collect(maps.Values(owned))...)
 		slices.Sort(all)
-		settled := group.State == "Stable" && len(group.Members) == count && len(owned) == count &&
+		settled := m.state == "Stable" && m.count == count && len(owned) == count &&
 			len(all) == int(g.partitions) && len(slices.Compact(all)) == int(g.partitions)
-		if settled || count == 0 && group.State == "Empty" {
+		if settled || count == 0 && m.state == "Empty" {
 			return nil
 		}
-		return fmt.Errorf("want %d members; the group is %s with %d, who own %v", count, group.State,
-			len(group.Members), owned)
+		return fmt.Errorf("want %d members; the group is %s with %d, who own %v", count, m.state,
+			m.count, owned)
 	})
 	return owned
 }
@@ -131,6 +169,16 @@ func (g *testGroup) wantCommitted(offset int64) {
 	if got := g.committed(); slices.Min(got) != offset || slices.Max(got) != offset {
 		g.t.Fatalf("the committed offsets are %v, want %d for each", got, offset)
 	}
+}
+
+func (g *testGroup) awaitCommitted(offset int64) {
+	g.t.Helper()
+	g.await(func() error {
+		if offsets := g.committed(); slices.Min(offsets) != offset {
+			return fmt.Errorf("the committed offsets are %v, want %d for each", offsets, offset)
+		}
+		return nil
+	})
 }
 
 // values returns what the partitions hold at an offset. Each value names its place.
@@ -180,12 +228,7 @@ func shareAndResume(g *testGroup, firstClient, secondClient string) {
 	first := g.startDriver(firstClient)
 	first.awaitValues(values(0, all...))
 	alone := g.awaitMembers(1)
-	g.await(func() error {
-		if offsets := g.committed(); slices.Min(offsets) != 1 {
-			return fmt.Errorf("%s has committed %v", firstClient, offsets)
-		}
-		return nil
-	})
+	g.awaitCommitted(1)
 
 	// A second member gets half of the partitions.
 	second := g.startDriver(secondClient)
@@ -228,21 +271,4 @@ func shareAndResume(g *testGroup, firstClient, secondClient string) {
 		g.t.Errorf("the broker warned:\n%s", log)
 	}
 	wantVerified(g.t, g.dir)
-}
-
-func TestClientsWithTheNewGroupProtocolFailWithoutRetrying(t *testing.T) {
-	if !allClients() {
-		t.Skip("run: make test-groups")
-	}
-	t.Parallel()
-	g := serveGroup(t, 1, "--quiet")
-	g.produce(0, 1)
-	java := g.startDriver("java", "group.protocol=consumer")
-	<-java.exited
-	if java.err == nil || !strings.Contains(java.stderr.text.String(), "UnsupportedVersionException") {
-		t.Error("Java must fail with an UnsupportedVersionException")
-	}
-	if log := g.stop(t); !strings.Contains(log, "group.protocol=classic") {
-		t.Errorf("the log does not name the fix:\n%s", log)
-	}
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"math/rand/v2"
 	"net"
 	"os"
@@ -29,7 +28,6 @@ const (
 // ledger is what the members of a group have done, and been told.
 type ledger struct {
 	mu       sync.Mutex
-	quota    int // the members pause when they have processed this many distinct records
 	seen     map[string]bool
 	repeats  int
 	acked    [killPartitions]int64 // the highest acknowledged commit
@@ -46,6 +44,14 @@ func (l *ledger) locked(f func()) {
 	f()
 }
 
+// noteProcessed needs the lock.
+func (l *ledger) noteProcessed(value string) {
+	if l.seen[value] {
+		l.repeats++
+	}
+	l.seen[value] = true
+}
+
 // lostCommits reports the partitions whose stored offset is below an acknowledged one.
 func (l *ledger) lostCommits(stored []int64) (err error) {
 	l.mu.Lock()
@@ -59,33 +65,52 @@ func (l *ledger) lostCommits(stored []int64) (err error) {
 	return err
 }
 
-// killRun is a group of franz-go members that process each record and then commit it.
+// killClient is what the members of a killRun are: franz-go in this process, or a driver.
+type killClient struct {
+	balancer kgo.GroupBalancer // of franz-go
+	driver   string
+}
+
+// killRun is a group of members that process each record and then commit it.
 type killRun struct {
 	*testGroup
 	ledger
-	balancer kgo.GroupBalancer
+	killClient
+	produced int       // records in each partition
 	members  []*member // oldest first
 	running  sync.WaitGroup
 
-	// No member can connect while gate is locked, so a new commit cannot hide a lost one.
+	// franz-go cannot connect while gate is locked, so a new commit cannot hide a lost one.
 	gate sync.RWMutex
 }
 
 type member struct {
-	leave func() // it closes its client, which sends LeaveGroup
+	leave func() // it closes its client, which leaves the group
 	kill  func() // its connections close for good, as those of a killed process do
 }
 
-func startKillRun(t *testing.T, balancer kgo.GroupBalancer, records int) *killRun {
-	r := &killRun{balancer: balancer, testGroup: serveGroup(t, killPartitions, "--quiet",
-		"--config", "group.min.session.timeout.ms=100")}
-	r.seen, r.generations = map[string]bool{}, map[int32]bool{}
+func startKillRun(t *testing.T, protocol string, client killClient) *killRun {
+	r := &killRun{killClient: client, testGroup: serveGroupFor(t, 8*time.Minute, killPartitions,
+		"--quiet", "--config", "group.min.session.timeout.ms=100",
+		"--config", "group.consumer.heartbeat.interval.ms=100",
+		"--config", "group.consumer.session.timeout.ms=3000")}
+	r.protocol, r.seen, r.generations = protocol, map[string]bool{}, map[int32]bool{}
 	t.Cleanup(r.running.Wait)
-	r.produce(0, records/killPartitions)
+	r.createTopics(killPartitions, "t")
 	return r
 }
 
+// produceUpTo fills the topic until it has this many records.
+func (r *killRun) produceUpTo(records int) {
+	r.produce(r.produced, records/killPartitions)
+	r.produced = records / killPartitions
+}
+
 func (r *killRun) join() {
+	if r.driver != "" {
+		r.joinDriver()
+		return
+	}
 	alive, kill := context.WithCancel(r.ctx)
 	staying, leave := context.WithCancel(alive)
 	dial := func(ctx context.Context, network, addr string) (net.Conn, error) {
@@ -101,26 +126,25 @@ func (r *killRun) join() {
 		context.AfterFunc(alive, func() { conn.Close() })
 		return mortalConn{conn, alive}, nil
 	}
-	client, err := kgo.NewClient(kgo.SeedBrokers(r.addr), kgo.Dialer(dial), kgo.WithContext(alive),
+	options := []kgo.Opt{kgo.SeedBrokers(r.addr), kgo.Dialer(dial), kgo.WithContext(alive),
 		kgo.ConsumerGroup("g"), kgo.ConsumeTopics("t"), kgo.Balancers(r.balancer),
 		kgo.DisableAutoCommit(), kgo.BlockRebalanceOnPoll(),
-		kgo.SessionTimeout(time.Second), kgo.HeartbeatInterval(50*time.Millisecond),
-		kgo.FetchMaxWait(100*time.Millisecond), kgo.MetadataMinAge(10*time.Millisecond),
+		kgo.SessionTimeout(time.Second), kgo.HeartbeatInterval(50 * time.Millisecond),
+		kgo.FetchMaxWait(100 * time.Millisecond), kgo.MetadataMinAge(10 * time.Millisecond),
 		kgo.RetryBackoffFn(func(int) time.Duration { return 10 * time.Millisecond }),
 		kgo.OnPartitionsAssigned(func(_ context.Context, c *kgo.Client, _ map[string][]int32) {
 			_, generation := c.GroupMetadata()
 			r.locked(func() { r.generations[generation] = true })
-		}))
+		})}
+	if r.protocol == consumerProtocol {
+		options = append(options, kgo.ServerSideBalancer())
+	}
+	client, err := kgo.NewClient(options...)
 	r.members = append(r.members, &member{leave, kill})
 	r.must(err)
 	r.running.Go(func() {
 		defer client.CloseAllowingRebalance()
 		for staying.Err() == nil {
-			var paused bool
-			if r.locked(func() { paused = len(r.seen) >= r.quota }); paused {
-				time.Sleep(time.Millisecond)
-				continue
-			}
 			r.process(alive, client, client.PollRecords(staying, pollRecords).Records())
 			client.AllowRebalance()
 		}
@@ -147,10 +171,7 @@ func (r *killRun) process(ctx context.Context, client *kgo.Client, records []*kg
 	offsets := map[int32]kgo.EpochOffset{}
 	r.locked(func() {
 		for _, record := range records {
-			if r.seen[string(record.Value)] {
-				r.repeats++
-			}
-			r.seen[string(record.Value)] = true
+			r.noteProcessed(string(record.Value))
 			offsets[record.Partition] = kgo.EpochOffset{Epoch: record.LeaderEpoch,
 				Offset: record.Offset + 1}
 		}
@@ -201,6 +222,11 @@ func (r *killRun) killBroker(killed func()) error {
 	defer r.gate.Unlock()
 	r.end(syscall.SIGKILL)
 	killed()
+	if r.driver != "" {
+		err := r.lostCommits(r.committedInCopy())
+		r.start()
+		return err
+	}
 	r.start()
 	return r.lostCommits(r.committed())
 }
@@ -223,16 +249,17 @@ func (r *killRun) change(changes string) {
 
 // consumeThroughKills lets the group process one share of the records for each kill, and a last
 // one. Within a share the membership changes, the broker is killed, and the group settles.
-func consumeThroughKills(t *testing.T, balancer kgo.GroupBalancer, records, kills int) {
-	r := startKillRun(t, balancer, records)
+func consumeThroughKills(r *killRun, records, kills int) {
+	t := r.t
 	r.change("join join join")
 	changes := []string{"kill join", "leave", "join", "", "kill", "leave join join"}
 	done := map[string]int{}
-	share, duringCommit := records/(kills+1), 0
+	share, duringWork, duringCommit := records/(kills+1), 0, 0
 	for i := range kills {
 		r.awaitMembers(len(r.members))
 		var processed, commits int
-		r.locked(func() { r.quota, processed, commits = (i+1)*share, len(r.seen), r.commits })
+		r.locked(func() { processed, commits = len(r.seen), r.commits })
+		r.produceUpTo((i + 1) * share)
 		r.awaitProgress(processed+share/10, commits)
 		r.change(changes[i%len(changes)])
 		for change := range strings.FieldsSeq(changes[i%len(changes)]) {
@@ -241,12 +268,12 @@ func consumeThroughKills(t *testing.T, balancer kgo.GroupBalancer, records, kill
 		r.awaitProgress(i*share+share/10+rand.N(share/2), commits)
 		r.locked(func() { duringCommit += min(r.inFlight, 1) })
 		r.must(r.killBroker(func() { r.locked(func() { processed = len(r.seen) }) }))
-		if processed >= records {
-			t.Fatalf("kill %d came after the last record", i+1)
+		if processed < r.produced*killPartitions {
+			duringWork++
 		}
 	}
 	r.awaitMembers(len(r.members))
-	r.locked(func() { r.quota = math.MaxInt })
+	r.produceUpTo(records)
 	r.awaitProgress(records, 0)
 	r.change(strings.Repeat("leave ", len(r.members)))
 	r.running.Wait()
@@ -261,31 +288,62 @@ func consumeThroughKills(t *testing.T, balancer kgo.GroupBalancer, records, kill
 	}
 	r.stop(t)
 	wantVerified(t, r.dir)
-	t.Logf("%d records, %d repeats; %d kills of the broker, %d during a commit; members: "+
-		"%d joined, %d left, %d killed; %d rebalances; commits: %d acknowledged, %d failed",
-		len(r.seen), r.repeats, kills, duringCommit, done["join"], done["leave"], done["kill"],
-		len(r.generations), r.commits, r.failed)
+	if kills > 1 && duringWork == 0 {
+		t.Error("the group was idle at every kill")
+	}
+	t.Logf("%d records, %d repeats; %d kills of the broker, %d with records waiting; members: "+
+		"%d joined, %d left, %d killed; commits: %d acknowledged, %d failed", len(r.seen), r.repeats,
+		kills, duringWork, done["join"], done["leave"], done["kill"], r.commits, r.failed)
+	if r.driver == "" {
+		t.Logf("%d kills during a commit; %d rebalances", duringCommit, len(r.generations))
+	}
 }
 
 func TestGroupLosesNoRecordAndNoCommitThroughKills(t *testing.T) {
-	records, kills := 2000, 1
-	balancers := []kgo.GroupBalancer{kgo.CooperativeStickyBalancer()}
-	if allClients() {
-		records, kills, balancers = 100_000, 20, append(balancers, kgo.RangeBalancer())
-	}
 	t.Parallel()
-	for _, balancer := range balancers {
-		t.Run(balancer.ProtocolName(), func(t *testing.T) {
+	clients := map[string]killClient{"cooperative-sticky": {balancer: kgo.CooperativeStickyBalancer()}}
+	if allClients() {
+		clients["range"] = killClient{balancer: kgo.RangeBalancer()}
+	}
+	runThroughKills(t, classicProtocol, clients)
+}
+
+func TestGroupWithTheConsumerProtocolLosesNothingThroughKills_CI(t *testing.T) {
+	t.Parallel()
+	clients := map[string]killClient{"franz-go-uniform": {balancer: kgo.StickyBalancer()}}
+	if allClients() {
+		clients["franz-go-range"] = killClient{balancer: kgo.RangeBalancer()}
+		clients["java"] = killClient{driver: "java"}
+		clients["confluent-kafka"] = killClient{driver: "confluent-kafka"}
+	}
+	runThroughKills(t, consumerProtocol, clients)
+}
+
+func runThroughKills(t *testing.T, protocol string, clients map[string]killClient) {
+	records, kills := 2000, 1
+	if allClients() {
+		records, kills = 100_000, 20
+	}
+	for name, client := range clients {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			consumeThroughKills(t, balancer, records, kills)
+			consumeThroughKills(startKillRun(t, protocol, client), records, kills)
 		})
 	}
 }
 
 func TestGroupKillCheckNoticesALostCommit(t *testing.T) {
 	t.Parallel()
-	r := startKillRun(t, kgo.RangeBalancer(), 100)
-	r.quota = math.MaxInt
+	wantLostCommitNoticed(startKillRun(t, classicProtocol, killClient{balancer: kgo.RangeBalancer()}))
+	if allClients() {
+		for _, driver := range []string{"java", "confluent-kafka"} {
+			wantLostCommitNoticed(startKillRun(t, consumerProtocol, killClient{driver: driver}))
+		}
+	}
+}
+
+func wantLostCommitNoticed(r *killRun) {
+	r.produceUpTo(100)
 	r.join()
 	r.awaitProgress(1, 0)
 	err := r.killBroker(func() {
@@ -293,6 +351,6 @@ func TestGroupKillCheckNoticesALostCommit(t *testing.T) {
 		r.must(os.Truncate(log, 0))
 	})
 	if err == nil || !strings.Contains(err.Error(), "was acknowledged, but -1 is stored") {
-		t.Errorf("with the commits removed from the log, the check returned %v", err)
+		r.t.Errorf("with the commits removed from the log, the check returned %v", err)
 	}
 }

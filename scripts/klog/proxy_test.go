@@ -18,7 +18,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
@@ -90,20 +89,6 @@ func serveBehindProxy(t *testing.T, limit time.Duration, args ...string) proxied
 func (b proxiedBroker) restart() {
 	b.end(syscall.SIGKILL)
 	b.start()
-}
-
-func (b proxiedBroker) createTopics(partitions int32, names ...string) {
-	b.t.Helper()
-	request := kmsg.NewPtrCreateTopicsRequest()
-	for _, name := range names {
-		request.Topics = append(request.Topics,
-			kmsg.CreateTopicsRequestTopic{Topic: name, NumPartitions: partitions, ReplicationFactor: 1})
-	}
-	response, err := request.RequestWith(b.ctx, b.admin)
-	b.must(err)
-	for _, topic := range response.Topics {
-		b.must(kerr.ErrorForCode(topic.ErrorCode))
-	}
 }
 
 // interrupt calls start, and then kill while the next request of d is at this moment.

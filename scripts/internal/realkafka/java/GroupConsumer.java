@@ -3,7 +3,10 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
@@ -29,11 +32,33 @@ public final class GroupConsumer {
         }
         var strings = new StringDeserializer();
         try (var consumer = new KafkaConsumer<>(settings, strings, strings)) {
-            consumer.subscribe(List.of(args[2]));
+            if (args[2].startsWith("^")) {
+                consumer.subscribe(new SubscriptionPattern(args[2]));
+            } else {
+                consumer.subscribe(List.of(args[2]));
+            }
             while (stdinReader.isAlive()) {
-                consumer.poll(Duration.ofMillis(100)).forEach(r -> System.out.println(r.value()));
+                var records = consumer.poll(Duration.ofMillis(100));
+                records.forEach(r -> System.out.println(r.value()));
+                if (!records.isEmpty() && "false".equals(settings.get("enable.auto.commit"))) {
+                    commit(consumer, records);
+                }
             }
         }
+    }
+
+    private static void commit(KafkaConsumer<?, ?> consumer, ConsumerRecords<?, ?> records) {
+        try {
+            consumer.commitSync(records.nextOffsets());
+        } catch (CommitFailedException e) {
+            System.err.println(e);
+            System.out.println("failed");
+            return;
+        }
+        var line = new StringBuilder("committed");
+        records.nextOffsets().forEach(
+            (partition, next) -> line.append(" " + partition.partition() + "@" + next.offset()));
+        System.out.println(line);
     }
 
     private static void readToEndOfInput() {
