@@ -78,9 +78,11 @@ func checkOffsetsLog(t *testing.T, klog, dir string) {
 		"--records", "--format", "json").Output()
 	count := func(text string) int { return strings.Count(string(out), text) }
 	commits, groups := count(`"offsetCommit"`), count(`"groupMetadata"`)
-	if err != nil || commits == 0 || groups == 0 || commits+groups != count(`"type":"record"`) {
-		t.Errorf("klog dump decoded %d commits and %d groups in %s: %v\n%s",
-			commits, groups, dir, err, out)
+	consumerGroups := count(`"consumerGroup"`)
+	if err != nil || min(commits, groups, consumerGroups) == 0 ||
+		commits+groups+consumerGroups != count(`"type":"record"`) {
+		t.Errorf("klog dump decoded %d commits, and %d and %d records of classic and consumer groups, "+
+			"in %s: %v\n%s", commits, groups, consumerGroups, dir, err, out)
 	}
 }
 
