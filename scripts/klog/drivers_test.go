@@ -34,14 +34,18 @@ var goDriver = sync.OnceValues(func() (string, error) {
 // the first release in which the consumer protocol is generally available.
 const confluentKafka = "confluent-kafka==2.16.2"
 
-// installConfluentKafka returns the directory that has the package.
+// installConfluentKafka returns the directory that has the package, and keeps it for later runs.
 var installConfluentKafka = sync.OnceValues(func() (string, error) {
-	dir, _ := filepath.Abs("../../.build/tools/confluent-kafka")
+	dir, _ := filepath.Abs("../../.build/tools/" + confluentKafka)
+	check := exec.Command("env", "PYTHONPATH="+dir, python(), "-S", "-c", "import confluent_kafka")
+	if check.Run() == nil { // -S hides the system's package
+		return dir, nil
+	}
 	return dir, errors.Join(os.RemoveAll(dir), pipInstall(dir, confluentKafka))
 })
 
 func pipInstall(dir, release string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
 	defer cancel()
 	pip := exec.CommandContext(ctx, python(), "-m", "pip", "install", "--target", dir, release)
 	out, err := pip.CombinedOutput()
