@@ -207,7 +207,7 @@ type OffsetsRecord struct {
 	Consumer         *ConsumerRecord // in place of Group, in the consumer protocol
 }
 
-// ConsumerRecord is one part of a group of the consumer protocol. Its Type says which fields are set.
+// ConsumerRecord is one part of a group of the consumer protocol. Its fields depend on Type.
 type ConsumerRecord struct {
 	Type    kafkafmt.ConsumerRecordType
 	Group   string

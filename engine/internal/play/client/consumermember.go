@@ -10,7 +10,7 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// ConsumerMember drives a Member by the consumer protocol (KIP-848). The member keeps one ID for its
+// ConsumerMember drives a Member by the consumer protocol (KIP-848). The member has one ID for its
 // whole run, and its Generation is its member epoch. After Join, a Heartbeat may bring a new
 // assignment. The caller then takes these steps, and acknowledges them with another Heartbeat:
 //

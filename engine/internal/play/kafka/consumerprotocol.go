@@ -91,7 +91,7 @@ func (l *consumerProtocol) handleHeartbeatError(code kerr.Code) {
 }
 
 // awaitNextPoll holds the reconciliation up until the application polls again. Each of its steps
-// passes between Java's two threads, and a poll looks for such work only before it waits for records.
+// passes between Java's two threads, and a poll looks for such work only at its start.
 func (l *consumerProtocol) awaitNextPoll() {
 	l.lastStepPoll = l.polls
 	l.nextPollMs = l.cluster.NowMs() + pollTimeoutMs
@@ -140,8 +140,8 @@ func (l *consumerProtocol) reconcile() (progressed bool) {
 	return true
 }
 
-// commitBeforeRevoking takes the next step of that auto-commit. The reconciliation continues even if
-// it fails.
+// commitBeforeRevoking takes the next step of that auto-commit. The reconciliation continues even
+// if it fails.
 //
 // Differs from Kafka: only a poll retries it, so it never includes records that are unprocessed.
 func (l *consumerProtocol) commitBeforeRevoking() (progressed bool) {

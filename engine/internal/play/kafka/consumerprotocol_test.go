@@ -167,6 +167,7 @@ func TestConsumerProtocolMistakesAreExplained(t *testing.T) {
 		"config mode=step;" + joins("c"):        "mode=kafka",
 
 		"config group.consumer.session.timeout.ms=5000;" + joins("c"): "below group.consumer.session",
+		"config group.consumer.session.timeout.ms=9000;" + classic:    "applies only to members with",
 
 		"config session.timeout.ms=9000;" + joins("c"): "only to classic members",
 		joins("c") + "fault Heartbeat,delay=1s":        "no member with group.protocol=classic",

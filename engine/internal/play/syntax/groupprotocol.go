@@ -3,6 +3,7 @@ package syntax
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"kaenlog/engine/internal/text/option"
 )
@@ -30,6 +31,8 @@ var (
 	noteClassicOnly = message{
 		"{0} in config applies only to classic members; for this one, write {1}",
 		"{0} ใน config มีผลกับ member แบบ classic เท่านั้น สำหรับตัวนี้ให้เขียน {1}"}
+	noteConsumerOnly = message{"{0} in config applies only to members with group.protocol=consumer",
+		"{0} ใน config มีผลกับ member ที่ใช้ group.protocol=consumer เท่านั้น"}
 	errClassicOnly = message{
 		"{0} cannot be set with group.protocol=consumer; remove it, or write {1}",
 		"ตั้ง {0} ร่วมกับ group.protocol=consumer ไม่ได้ ให้ลบออก หรือเขียน {1} แทน"}
@@ -71,6 +74,8 @@ func (p *Parser) protocolNotes(c *Command) (notes []Note) {
 		if c.refusesSetting(v.name) {
 			text := p.say(noteClassicOnly, v.name, classicOnly[v.name])
 			notes = append(notes, Note{c.Line, c.Get(GroupProtocol).Column, text})
+		} else if strings.HasPrefix(v.name, "group.consumer.") && p.namesOf(consumerMember) == nil {
+			notes = append(notes, Note{c.Line, c.Column, p.say(noteConsumerOnly, v.name)})
 		}
 	}
 	return notes

@@ -42,7 +42,7 @@ func (p *Parser) Notes(c *Command, known func(option, name string) bool) []Note 
 		return p.faultNotes(c)
 	case c.name == "reset":
 		return p.resetNotes(c)
-	case c.UsesConsumerProtocol() && q.column == 0:
+	case c.name == "consumer" && c.Has(groupOption.name) && q.column == 0:
 		return p.protocolNotes(c)
 	case q.column > 0:
 		return []Note{{c.Line, q.column, p.say(noteSingleQuotes, q.corrected)}}

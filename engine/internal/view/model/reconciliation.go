@@ -30,17 +30,22 @@ func (g *Group) reconcile(shares []event.Share) {
 	}
 }
 
+// listing returns the member's entry at the coordinator, or the zero value.
+func (r *Run) listing() Listing {
+	i := r.Group.indexOf(r.memberID)
+	if i < 0 {
+		return Listing{}
+	}
+	return r.Group.Listed[i]
+}
+
 // IsAway reports whether a static member has left, and the group keeps its place.
-func (l Listing) IsAway() bool { return l.Epoch == group.StaticLeaveEpoch }
+func (r *Run) IsAway() bool { return r.listing().Epoch == group.StaticLeaveEpoch }
 
 // Incoming returns the partitions of a member's target that it has not taken yet. It is nil in the
 // classic protocol.
 func (r *Run) Incoming() (names []string) {
-	i := r.Group.indexOf(r.memberID)
-	if i < 0 {
-		return nil
-	}
-	for _, name := range r.Group.Listed[i].Target {
+	for _, name := range r.listing().Target {
 		if !slices.Contains(r.Owned, name) {
 			names = append(names, name)
 		}
@@ -60,7 +65,7 @@ type Move struct {
 // Moves returns the partitions that running members wait for.
 func (g *Group) Moves() (all []Move) {
 	for _, l := range g.Listed {
-		if l.Member.Ended() || l.IsAway() {
+		if l.Member.Ended() {
 			continue
 		}
 		for _, name := range l.Member.Incoming() {

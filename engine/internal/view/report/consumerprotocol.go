@@ -56,10 +56,7 @@ func (r *Reporter) consumerGroupChanged(m *model.Run, e event.GroupChanged) {
 func (r *Reporter) targetComputed(g event.Group) {
 	var shares []string
 	for _, share := range g.Members {
-		var names []string
-		for _, name := range share.Target {
-			names = append(names, r.model.Partition(name).ShortName())
-		}
+		names := share.Target
 		if names == nil {
 			names = []string{r.say("nothing", "ไม่ได้ partition")}
 		}
@@ -88,8 +85,8 @@ func (r *Reporter) tookNothing(m *model.Run) {
 	r.tell("take", "{0} has no partition yet, and waits for {1}.", "{0} ยังไม่มี partition และรอรับ {1}")
 }
 
-// whyProtocolThrew is whyThrown for the causes that involve the consumer protocol. It returns "" for
-// any other.
+// whyProtocolThrew is whyThrown for the causes that involve the consumer protocol. It returns ""
+// for any other.
 func (r *Reporter) whyProtocolThrew(x event.ConsumerThrew) (why, java string) {
 	run := r.model.Run(x.Consumer)
 	isConsumer := run.Settings.UsesConsumerProtocol

@@ -212,6 +212,10 @@ func (h *Headlines) awaitedMember(g *model.Group, p *model.Partition) string {
 }
 
 func (h *Headlines) silentMember(r *model.Run) string {
+	if r.IsAway() {
+		return h.say("the static member {0} has left, and the group keeps its place until {1} is over",
+			"static member {0} ออกไปแล้ว แต่ group เก็บที่ไว้ให้จนครบ {1}", r.Name, sessionSetting(r.Group))
+	}
 	return h.say("consumer {0} is silent, and the group waits for it until {1} is over",
 		"consumer {0} เงียบไป และ group ต้องรอจนครบ {1}", r.Name, sessionSetting(r.Group))
 }
@@ -251,6 +255,9 @@ func (h *Headlines) hotMember(g *model.Group, now moment) string {
 			readerOf(g, hot).Name, h.hotShare(g, now))
 	}
 	for _, c := range g.Consumers {
+		if g.UsesConsumerProtocol && !g.Lists(c.Run) {
+			continue // it only believes in its partitions
+		}
 		if own := c.Placed(); !c.Ended() && !hasTime(c) && now.Trend(g, own) == model.Rising {
 			return h.say(
 				"consumer {0} falls behind, and no other member may read the {1:partition} that it owns",

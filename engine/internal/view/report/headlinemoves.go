@@ -49,12 +49,15 @@ func (h *Headlines) whyNotMoved(m model.Move) string {
 	switch {
 	case isSilent(awaited):
 		return h.silentMember(awaited)
+	case awaited.Generation < 0:
+		return say("consumer {1} waits for {0} until consumer {2} has joined, or its session expires",
+			"consumer {1} ต้องรอ {0} จนกว่า consumer {2} จะ join สำเร็จหรือหมด session")
 	case m.Owner == nil:
 		return say("consumer {1} waits for {0}, which is free, but comes only with a heartbeat",
 			"{0} ว่างแล้ว แต่ consumer {1} ต้องรอรับผ่าน heartbeat")
 	case m.Owner == m.To:
-		return say("consumer {1} waits for {0}, which it can take only in a poll",
-			"consumer {1} ได้สิทธิ์อ่าน {0} แล้ว แต่รับได้เฉพาะตอน poll")
+		return say("consumer {1} waits for {0}, which it has been granted, but has not taken yet",
+			"consumer {1} ได้สิทธิ์อ่าน {0} แล้ว แต่ยังไม่ได้รับไป")
 	case work > 0:
 		return say("consumer {1} waits for {0} from consumer {2}, which has {3:record} to process "+
 			"before its next poll",

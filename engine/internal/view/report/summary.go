@@ -116,7 +116,11 @@ func (r *Reporter) pendingReplica(l *model.Log) {
 
 func (r *Reporter) pendingGroup(g *model.Group) {
 	i := slices.IndexFunc(g.Listed, func(l model.Listing) bool { return isSilent(l.Member) })
-	if i >= 0 {
+	if i >= 0 && g.Listed[i].Member.IsAway() {
+		r.tell("group", "The group {3} keeps a place for the static member {4} until {5} is over.",
+			"group {3} เก็บที่ไว้ให้ static member {4} จนกว่าจะครบ {5}",
+			g.Name, g.Listed[i].Member.Name, sessionSetting(g))
+	} else if i >= 0 {
 		r.tell("group",
 			"The group {3} keeps a place for the silent {4} until {5} is over.",
 			"group {3} ยังนับ {4} ตัวที่เงียบไปเป็น member จนกว่าจะครบ {5}",
