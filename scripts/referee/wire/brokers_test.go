@@ -137,7 +137,11 @@ func startKafka(t *testing.T) {
 		"log.cleaner.dedupe.buffer.size":           "4000000",
 		"producer.id.expiration.check.interval.ms": fmt.Sprint(dayMs),
 		"offsets.retention.check.interval.ms":      fmt.Sprint(dayMs),
-		"group.coordinator.rebalance.protocols":    "classic",
+		"group.coordinator.rebalance.protocols":    "classic,consumer",
+		"group.consumer.migration.policy":          "disabled",
+		"group.consumer.min.session.timeout.ms":    fmt.Sprint(shortMs),
+		"group.consumer.session.timeout.ms":        fmt.Sprint(longMs),
+		"group.consumer.max.session.timeout.ms":    fmt.Sprint(longMs),
 		"num.network.threads":                      "1", // see settle
 		"num.io.threads":                           "1",
 

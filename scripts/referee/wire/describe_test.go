@@ -99,6 +99,9 @@ func (c *client) describeStruct(key, separator string, v reflect.Value) {
 		}
 		switch kind := field.Kind(); {
 		case name == "Version" || isUnset(field):
+		case kind == reflect.Pointer && field.Elem().Kind() == reflect.Struct:
+			fields = append(fields, name+"=present")
+			c.describeStruct(key+separator+name, ".", field.Elem())
 		case kind == reflect.Struct:
 			c.describeStruct(key+separator+name, ".", field)
 		case kind == reflect.Slice && field.Type().Elem().Kind() == reflect.Struct:

@@ -24,6 +24,10 @@ type group struct {
 
 	state   string   // as last described
 	members []string // their names, oldest first
+
+	lastAnswer    kmsg.Response
+	hasConsumers  bool // see newConsumerGroup
+	awaitsPattern bool // its first member subscribes by a pattern, which matches a topic
 }
 
 // known is what a client learns from the answers. Its zero value leaves a request's symbols as they
@@ -121,7 +125,8 @@ func (g *group) collect(label string, s *sent, limit time.Duration) bool {
 		g.facts.Add(label, outcomeField+"="+closed)
 	default:
 		g.asked = append(g.asked, apiVersion{s.req.Key(), s.req.GetVersion()})
-		g.describe(label, g.normalise(g.decode(s.req, payload)))
+		g.lastAnswer = g.normalise(g.decode(s.req, payload))
+		g.describe(label, g.lastAnswer)
 	}
 	s.Close()
 	return true
@@ -129,7 +134,15 @@ func (g *group) collect(label string, s *sent, limit time.Duration) bool {
 
 // observe notes what a step has caused.
 func (g *group) observe(label string) {
+	if _, isKafka := g.broker.(kafkaBroker); isKafka && g.awaitsPattern {
+		g.await("the pattern's topics", func() bool { return g.describedConsumers().Epoch > 1 })
+	}
 	g.broker.settle(g.client)
+	if state, ok := g.consumerState(); ok {
+		g.facts.Add(label+": Then", state)
+		g.noteRecords(label)
+		return
+	}
 	response := g.normalise(g.exchange(&kmsg.DescribeGroupsRequest{Groups: []string{g.id}}))
 	described := response.(*kmsg.DescribeGroupsResponse).Groups[0]
 	var ids, names []string
@@ -216,6 +229,12 @@ func (g *group) normalise(response kmsg.Response) kmsg.Response {
 				g.rename(&d.Members[i].MemberID)
 			}
 			sortBy(d.Members, func(m kmsg.DescribeGroupsResponseGroupMember) string { return m.MemberID })
+		}
+	case *kmsg.ConsumerGroupHeartbeatResponse:
+		g.sortAssignment(r.Assignment)
+	case *kmsg.ConsumerGroupDescribeResponse:
+		for _, d := range r.Groups {
+			sortConsumers(d.Members)
 		}
 	case *kmsg.DeleteGroupsResponse:
 		sortBy(r.Groups, func(d kmsg.DeleteGroupsResponseGroup) string { return d.Group })

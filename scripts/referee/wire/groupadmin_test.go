@@ -57,12 +57,6 @@ func groupAdmin(c *client) {
 	simple.outsider().commit("")
 	simple.ask("twice", &kmsg.DeleteGroupsRequest{Groups: []string{simple.id, simple.id}})
 	list(5, nil, nil)
-
-	for version := range int16(2) {
-		g.ask("", &kmsg.ConsumerGroupHeartbeatRequest{Version: version, Group: g.id, MemberID: "a",
-			RebalanceTimeoutMillis: minuteMs, SubscribedTopicNames: []string{c.topic},
-			Topics: []kmsg.ConsumerGroupHeartbeatRequestTopic{}})
-	}
 }
 
 // shareGroup tries to join one. Kafka 4.1 has share groups turned off by default.

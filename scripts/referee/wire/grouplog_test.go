@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -15,8 +16,10 @@ const offsetsTopic = "__consumer_offsets"
 
 // logRecord is a record of __consumer_offsets, as kmsg decodes it.
 type logRecord struct {
-	key, value logPart // value is nil in a tombstone
-	order      string
+	key, value  logPart // value is nil in a tombstone
+	order       string
+	text        string // in place of key and value, for one of consumerRecords
+	isTombstone bool
 }
 
 type logPart interface {
@@ -38,11 +41,20 @@ func (g *group) noteRecords(label string) {
 			}
 		}
 	}
-	if !slices.ContainsFunc(records, func(r logRecord) bool { return r.value != nil }) {
+	if g.awaitsPattern { // Kafka writes the other records for one more epoch
+		records = slices.DeleteFunc(records, func(r logRecord) bool {
+			return !strings.HasPrefix(r.order, "Regex/") && !strings.HasPrefix(r.order, "Member/")
+		})
+	}
+	if !slices.ContainsFunc(records, func(r logRecord) bool { return !r.isTombstone }) {
 		sortBy(records, func(r logRecord) string { return r.order })
 	}
 	for i, r := range records {
 		key := fmt.Sprintf("%s: Log[%d]", label, i)
+		if r.text != "" {
+			g.facts.Add(key, r.text)
+			continue
+		}
 		if g.describePart(key+".Key", r.key); r.value != nil {
 			g.describePart(key+".Value", r.value)
 		}
@@ -58,13 +70,19 @@ func (g *group) decodeRecord(key, value []byte) (r logRecord, owner string) {
 		}
 		return part
 	}
+	if key[1] > 2 {
+		return g.decodeConsumerRecord(key, value)
+	}
+	r.isTombstone = value == nil
 	if key[1] == 2 {
 		k := read(new(kmsg.GroupMetadataKey), key).(*kmsg.GroupMetadataKey)
-		return logRecord{k, read(new(kmsg.GroupMetadataValue), value), "group"}, k.Group
+		r.key, r.value, r.order = k, read(new(kmsg.GroupMetadataValue), value), "group"
+		return r, k.Group
 	}
 	k := read(new(kmsg.OffsetCommitKey), key).(*kmsg.OffsetCommitKey)
-	order := fmt.Sprint("commit ", k.Topic, " ", k.Partition)
-	return logRecord{k, read(new(kmsg.OffsetCommitValue), value), order}, k.Group
+	r.order = fmt.Sprint("commit ", k.Topic, " ", k.Partition)
+	r.key, r.value = k, read(new(kmsg.OffsetCommitValue), value)
+	return r, k.Group
 }
 
 func (g *group) describePart(key string, part logPart) {

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 
 	"kaenlog/scripts/referee"
@@ -23,6 +24,18 @@ const (
 	onlyWeStore     = `(BaseOffset: -1 \d+|LogStartOffset: -1 0)`
 )
 
+var (
+	inPatternJoin  = like(`group-consumer-patterns, pattern\d 1 .*: (Then|Assignment)\..*`)
+	isPatternEpoch = like(`group-consumer-patterns, pattern\d .*(Epoch|Then\.[ab]): .*`)
+)
+
+// isOneEpochLater matches an epoch, or a member of consumerState, that differs in nothing else.
+func isOneEpochLater(d referee.Diff) bool {
+	digits, _, _ := strings.Cut(d.Ours, "/")
+	epoch, err := strconv.Atoi(digits)
+	return isPatternEpoch(d) && err == nil && d.Kafka == strconv.Itoa(epoch+1)+d.Ours[len(digits):]
+}
+
 // Each id has a row, with its reason, in site/docs/differences.md.
 var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) bool{
 	"apis": like(
@@ -37,8 +50,8 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 			`\S+ErrorCode: 3 17`),
 	"error-message": like(`.*Partitions\[\d\]\.ErrorMessage: null \(text\)`,
 		`coordinators, .*Coordinators\[\d\]\.ErrorMessage: (null)? \(text\)`,
-		`share-group, ShareGroupHeartbeat: ErrorMessage: null \(text\)`,
-		`group-admin, \d+ admin ConsumerGroupHeartbeat v\d: ErrorMessage: null \(text\)`),
+		`group-consumer-admin, .* of several: Groups\[0\]\.ErrorMessage: null \(text\)`,
+		`share-group, ShareGroupHeartbeat: ErrorMessage: null \(text\)`),
 	"limits": like(
 		`unsupported, over 10,000 partitions: Outcome: answered closed`,
 		`default-size, 17 MiB when decompressed: \S+(ErrorCode: 0 10|`+onlyKafkaStores+`)`),
@@ -100,6 +113,8 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 		`group-pending, .* with an instance id: (ErrorCode: -1 25|MemberID:  b.1)`,
 		`group-static, blank 1 .*`,
 		`group-delete-offsets, .* twice: Log\[1\]\S+ \S+ NONE`),
+	"mixed-groups":    like(`group-consumer-classic, JoinGroup in a consumer group: ErrorCode: 0 23`),
+	"pattern-at-once": func(d referee.Diff) bool { return inPatternJoin(d) || isOneEpochLater(d) },
 
 	"overtaken-batch": like(
 		`txn-overtaken, .* the second batch: \S+(ErrorCode: 45 0|BaseOffset: -1 0)`),

@@ -27,6 +27,8 @@ type testCase struct {
 	script func(*client)
 }
 
+var sixPartitions = settings{partitions: 6}
+
 var cases = []testCase{
 	{"restart", settings{}, afterRestart}, // first, while Kafka has little to load
 
@@ -58,6 +60,19 @@ var cases = []testCase{
 	{"group-timeouts", settings{}, groupTimeouts},
 	randomGroupCase(1), randomGroupCase(2), randomGroupCase(3),
 
+	{"group-consumer-restart", sixPartitions, consumersAfterRestart},
+	{"group-consumer-rebalances", sixPartitions, consumerRebalances},
+	{"group-consumer-subscriptions", sixPartitions, consumerSubscriptions},
+	{"group-consumer-patterns", sixPartitions, consumerPatterns},
+	{"group-consumer-epochs", sixPartitions, consumerEpochs},
+	{"group-consumer-static", sixPartitions, staticConsumers},
+	{"group-consumer-refused", sixPartitions, refusedHeartbeats},
+	{"group-consumer-offsets", sixPartitions, consumerOffsets},
+	{"group-consumer-admin", sixPartitions, consumerAdmin},
+	{"group-consumer-classic", sixPartitions, changingProtocol},
+	{"group-consumer-timeouts", sixPartitions, consumerTimeouts},
+	randomConsumerCase(1), randomConsumerCase(2),
+
 	{"txn-versions", settings{partitions: 2}, transactionVersions},
 	{"txn-refused", settings{partitions: 2}, refusedTransactions},
 	{"txn-end", settings{partitions: 2}, underBothProtocols(endStories...)},
@@ -65,6 +80,7 @@ var cases = []testCase{
 	{"txn-overtaken", settings{partitions: 2}, overtakenBatch},
 	{"txn-fencing", settings{partitions: 2}, underBothProtocols(fencingStories...)},
 	{"txn-offsets", settings{partitions: 2}, underBothProtocols(offsetStories...)},
+	{"txn-consumer", settings{partitions: 2}, underBothProtocols(story{"", consumerTransactions})},
 	{"txn-read", settings{partitions: 2}, committedReads},
 	{"txn-waiting", settings{partitions: 2}, waitingForCommit},
 	{"txn-admin", settings{partitions: 2}, transactionAdmin},
@@ -182,7 +198,7 @@ func playUnrecorded(t *testing.T) {
 			sequences = append(sequences, randomGroupCase(seed))
 		}
 		if seed < first+3 {
-			sequences = append(sequences, randomTransactionCase(seed))
+			sequences = append(sequences, randomTransactionCase(seed), randomConsumerCase(seed))
 		}
 		for _, c := range sequences {
 			if compare(t, c.name, c.playKafka(t), c.playOurs(t).facts); t.Failed() {
