@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/peterh/liner"
@@ -65,7 +66,7 @@ func prompt(s *scenario.Session, out, stderr io.Writer) error {
 		word, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
 		text, rest := "", strings.TrimSpace(rest)
 		var kafkaNotes []scenario.KafkaNote
-		switch strings.ToLower(word) {
+		switch promptCommand(word, rest) {
 		case "exit", "quit":
 			return nil
 		case "help", "?":
@@ -115,6 +116,16 @@ func saveScript(name, script string) error {
 	return errors.Join(err, f.Close())
 }
 
+// promptCommand returns the name to look up among the prompt's own commands. It is empty for reset
+// with arguments, which is the scenario's command that resets a group's offsets.
+func promptCommand(word, args string) string {
+	name := strings.ToLower(word)
+	if name == "reset" && args != "" && !strings.HasPrefix(args, "#") {
+		return ""
+	}
+	return name
+}
+
 // complete adds the prompt's own commands to the scenario's completions.
 func complete(s *scenario.Session, line string) []string {
 	if topic, ok := strings.CutPrefix(line, "help "); ok {
@@ -122,7 +133,7 @@ func complete(s *scenario.Session, line string) []string {
 	}
 	words := s.Complete(line)
 	for _, own := range []string{"help", "save", "reset", "exit"} {
-		if strings.HasPrefix(own, line) {
+		if strings.HasPrefix(own, line) && !slices.Contains(words, own) {
 			words = append(words, own)
 		}
 	}

@@ -79,6 +79,22 @@ func TestThePromptCompletesRecallsAndHelps(t *testing.T) {
 	}
 }
 
+func TestResetWithAGroupAtThePromptKeepsTheSession(t *testing.T) {
+	saved := filepath.Join(t.TempDir(), "saved.klog")
+	cmd, person := startPrompt(t)
+	press(t, person, "config mode=kafka\r", "Kafka mode", "> ")
+	press(t, person, "reset cooks earliest\r", "\n", "> ")
+	press(t, person, "save "+saved+"\r", "\n", "> ")
+	press(t, person, "exit\r")
+	if err := cmd.Wait(); err != nil {
+		t.Fatal(err)
+	}
+	const want = "config mode=kafka\nreset cooks earliest\n"
+	if got, err := os.ReadFile(saved); string(got) != want {
+		t.Errorf("saved %q (%v), want %q", got, err, want)
+	}
+}
+
 func TestASignalAtThePromptLeavesTheTerminalUsable(t *testing.T) {
 	cmd, person := startPrompt(t)
 	press(t, person, "z", "z")
