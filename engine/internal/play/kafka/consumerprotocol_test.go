@@ -197,3 +197,13 @@ func TestConsumerProtocolLeavesNoEventsWhileIdle(t *testing.T) {
 		}
 	}
 }
+
+func TestConsumerProtocolNotesAJoinThatKafkaWouldHoldUp(t *testing.T) {
+	for fault, want := range map[string]int{"": 0, "crash C;": 1} {
+		s := run.New(run.Options{})
+		s.RunScript([]byte(inKafkaMode("replicas=3;" + fault + joins("ann") + "wait 1s")))
+		if len(s.KafkaNotes) != want {
+			t.Errorf("after %q: got %v, want %d notes", fault, s.KafkaNotes, want)
+		}
+	}
+}

@@ -65,6 +65,9 @@ func (w *groupWatcher) observeRequests(what any) {
 		if what.Kind == group.Assigned {
 			leader := w.model.Run(what.Group.Leader)
 			w.noteObstacle(w.model.Group(what.Group.Name), w.log.obstacleFor(leader))
+		} else if what.Kind == group.MemberReconciled {
+			member := w.model.Run(what.Subject.Member)
+			w.noteObstacle(member.Group, w.log.obstacleFor(member))
 		}
 	case event.OffsetsReset:
 		if what.Err == kerr.None {
