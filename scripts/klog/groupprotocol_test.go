@@ -27,7 +27,9 @@ const (
 var consumerProtocolClients = []string{"java", "confluent-kafka", "franz-go"}
 
 // quickHeartbeats spares a test the five seconds that each step of a rebalance takes by default.
-var quickHeartbeats = []string{"--config", "group.consumer.heartbeat.interval.ms=200"}
+// No session ends during the test, so a member is gone only if it has left.
+var quickHeartbeats = []string{"--config", "group.consumer.heartbeat.interval.ms=200",
+	"--config", "group.consumer.session.timeout.ms=300000"}
 
 func needAllClients(t *testing.T) {
 	if !allClients() {
