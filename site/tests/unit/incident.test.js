@@ -133,6 +133,19 @@ test("stored choices follow their edits, and a fix with an edited choice is forg
   assert.deepEqual([labelsOf(edited.chosen), edited.fix], [["A"], []]);
 });
 
+test("of two choices that exclude each other, the later one stays", () => {
+  useStorage();
+  const attempt = attemptAt(ACKS + RESTART + ACKS.replace('acks=all">all', '!acks">unset'));
+  const choose = (index) => {
+    attempt.choose(attempt.changes[index], attempt.changes[index].choices[1]);
+    return [labelsOf(attempt.chosen), labelsOf(attempt.displaced)];
+  };
+  choose(0);
+  assert.deepEqual(choose(1), [["all", "A"], []]);
+  assert.deepEqual(choose(2), [["A", "unset"], ["all"]]);
+  assert.deepEqual(choose(0), [["all", "A"], ["unset"]]);
+});
+
 test("damaged storage is a fresh start", () => {
   for (const stored of ["{", "null", "7", '{"chosen":1,"fix":[null],"replays":-2}']) {
     useStorage(stored);

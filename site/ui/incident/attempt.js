@@ -2,7 +2,7 @@
 
 import { Results } from "../playground/results.js";
 import { read, tryWrite } from "../storage.js";
-import { editOf, hasEdit, labelText } from "./markup.js";
+import { editOf, excludes, hasEdit, labelText } from "./markup.js";
 
 /** @import { Incident } from "./incident.js" */
 /** @import { Change, Choice } from "./markup.js" */
@@ -45,6 +45,8 @@ export class Attempt {
     this.fix = fix.length === asList(stored.fix).length ? fix : [];
     this.replays = asCount(stored.replays);
     this.hintsShown = asCount(stored.hintsShown);
+    /** @type {Choice[]} those that the last choice has put back, because they conflict with it */
+    this.displaced = [];
   }
 
   /**
@@ -63,7 +65,9 @@ export class Attempt {
    */
   choose(change, choice) {
     const others = this.chosen.filter((each) => !change.choices.includes(each));
-    this.chosen = this.find([...others, choice].map(editOf));
+    this.displaced = others.filter((each) => excludes(each, choice) || excludes(choice, each));
+    const kept = others.filter((each) => !this.displaced.includes(each));
+    this.chosen = this.find([...kept, choice].map(editOf));
     this.save();
   }
 
@@ -78,6 +82,7 @@ export class Attempt {
 
   putAllBack() {
     this.chosen = [];
+    this.displaced = [];
     this.save();
   }
 

@@ -56,11 +56,14 @@ export function changesView(incident) {
     title?.focus();
     context.update();
   };
+  const names = attempt.changesMadeBy(attempt.displaced).map(({ change }) => change.label.text);
   return h("div", { class: "card changes", part: "controls" },
     h("div", { class: "changes-head" },
       h("b", { tabindex: -1 }, t("incident.changes")),
       attempt.chosen.length > 0
         && button([icon("undo", 16), t("incident.put-back")], putBack, { class: "tool" })),
     h("ul", { "aria-label": t("incident.changes") },
-      attempt.changes.map((change) => changeView(incident, change))));
+      attempt.changes.map((change) => changeView(incident, change))),
+    h("p", { "class": "changes-note", "aria-live": "polite" },
+      names.length > 0 && t("incident.displaced", { names: names.join(", ") })));
 }

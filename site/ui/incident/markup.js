@@ -121,6 +121,24 @@ export const hasEdit = ({ set, run }) => set !== "" || run !== "";
 export const editOf = ({ set, run }) => JSON.stringify([set, run]);
 
 /**
+ * Returns each word of a choice's data-set after the name of its line, such as "@till acks=1".
+ * @param {Choice} choice
+ */
+const settingsOf = ({ set }) => set.split("\n").flatMap((line) => {
+  const [name, ...words] = line.trim().split(/\s+/);
+  return words.map((word) => `${name} ${word}`);
+});
+
+/**
+ * Reports whether a choice has !NAME for a setting that another choice makes.
+ * @type {(choice: Choice, other: Choice) => boolean}
+ */
+export const excludes = (choice, other) => settingsOf(choice)
+  .filter((word) => word.includes(" !"))
+  .map((word) => `${word.replace("!", "")}=`)
+  .some((start) => settingsOf(other).some((word) => word.startsWith(start)));
+
+/**
  * Returns a label as one text, such as "acks (till)".
  * @param {Label} label
  */

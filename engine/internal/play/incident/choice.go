@@ -11,7 +11,7 @@ import (
 // Choice edits the named lines of a script. A word such as @till in a line's comment names it. Each
 // line of Set and Run begins with such a name. The zero Choice leaves the script as it is.
 type Choice struct {
-	Set string // settings and options to put into the named lines
+	Set string // settings and options to put into the named lines; !NAME keeps a setting out
 	Run string // commands to take the place of the named lines
 }
 
@@ -60,6 +60,10 @@ func (c Choice) Apply(script string) (string, error) {
 	}
 	var changed strings.Builder
 	for _, line := range syntax.Lines(replace(lines, replacements)) {
+		excluded := excludedFrom(line, settings)
+		if len(excluded) > 0 && line.Command != nil {
+			line = syntax.Lines(line.Without(excluded...))[0]
+		}
 		for _, e := range settings {
 			if !e.appliesTo(line) {
 				continue
@@ -67,11 +71,33 @@ func (c Choice) Apply(script string) (string, error) {
 			if line.IsBlank {
 				return "", fmt.Errorf("the line %s has no command to take %s", e.name, e.text)
 			}
-			line = withSettings(line, e.text)
+			line = withSettings(line, e.textWithout(excluded))
 		}
 		changed.WriteString(line.Text + "\n")
 	}
 	return changed.String(), nil
+}
+
+// excludedFrom returns the settings that some edit keeps out of a line, with a word !NAME.
+func excludedFrom(line syntax.Line, edits []edit) (names []string) {
+	for _, e := range edits {
+		for _, word := range strings.Fields(e.text) {
+			name, isExclusion := strings.CutPrefix(word, "!")
+			if isExclusion && e.appliesTo(line) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
+}
+
+// textWithout returns the edit's text without the words that set or exclude some settings.
+func (e edit) textWithout(names []string) string {
+	kept := slices.DeleteFunc(strings.Split(e.text, " "), func(word string) bool {
+		name, _, _ := strings.Cut(strings.TrimPrefix(word, "!"), "=")
+		return slices.Contains(names, name)
+	})
+	return strings.Join(kept, " ")
 }
 
 // replace puts the texts of all edits that name a line in its place.
