@@ -52,6 +52,9 @@ func FindSetting(scope Scope, name string) (Setting, bool) {
 
 // Control returns the name of the control that offers the setting.
 func (s Setting) Control() string {
+	if s.Name == syntax.GroupProtocol {
+		return "protocol-setting"
+	}
 	if s.Scope == OfConsumer || s.Scope == OfTopic {
 		return string(s.Scope) + "-settings"
 	}
@@ -87,6 +90,9 @@ func (s Setting) Value(e InEffect) string {
 		return ""
 	case s.needsGroup && !e.Consumer.IsMember:
 		return ""
+	case slices.Contains(syntax.ClassicOnlySettings(), s.Name) &&
+		e.Consumer.Settings.UsesConsumerProtocol:
+		return ""
 	case s.Name == offsetsReplicas && e.Cluster.OffsetsReplicas == 0:
 		return ""
 	}
@@ -111,6 +117,8 @@ func (s Setting) Configure(script, value string) string {
 	switch {
 	case s.Name == "--on-error":
 		return setOnError(join(lines), value)
+	case s.Name == syntax.GroupProtocol && slices.Contains(strings.Fields(s.choices), value):
+		return join(setConsumerProtocol(lines, value == "consumer"))
 	case s.Scope == OfConsumer:
 		return s.setOnConsumers(lines, value)
 	case s.Name == "replicas":

@@ -202,6 +202,12 @@ var panels = []control{
 		places:      onCluster,
 	},
 	{
+		name:        "protocol-setting",
+		serves:      "consumer",
+		isKafkaOnly: true,
+		places:      onCluster,
+	},
+	{
 		name:        "topic-settings",
 		serves:      "topic",
 		isKafkaOnly: true,

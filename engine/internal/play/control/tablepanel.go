@@ -2,6 +2,8 @@ package control
 
 import (
 	"strconv"
+
+	"kaenlog/engine/internal/play/syntax"
 )
 
 const offsetsReplicas = "offsets.topic.replication.factor"
@@ -86,6 +88,13 @@ var Panel = []Setting{
 		Name:       "max.poll.interval.ms",
 		choices:    "5000 30000 300000",
 		value:      func(e InEffect) string { return itoa(e.Consumer.Settings.MaxPollIntervalMs) },
+		needsGroup: true,
+	},
+	{
+		Scope:      OfConsumer,
+		Name:       syntax.GroupProtocol,
+		choices:    "classic consumer",
+		value:      protocolName,
 		needsGroup: true,
 	},
 	{

@@ -90,6 +90,13 @@ var switches = []control{
 		},
 	},
 	{
+		name:        "consumer-protocol",
+		commands:    "consumer",
+		isKafkaOnly: true,
+		trace:       trace{param: syntax.GroupProtocol, value: "consumer"},
+		option:      &option{isOn: anyLine(usesConsumerProtocol), set: setConsumerProtocol},
+	},
+	{
 		name:     "auto-commit",
 		commands: "consumer",
 		option:   &option{isOn: anyLine(autoCommits), set: setAutoCommit},

@@ -49,6 +49,17 @@ func TestControlsRewriteTheConsumers(t *testing.T) {
 				"consumer b --fail-on burnt --on-error dead-letter\n"},
 		{"consumer a\nconsumer b --group g\n", "session.timeout.ms=6000; session.timeout.ms=10000",
 			"consumer a\nconsumer b --group g session.timeout.ms=10000\n"},
+		{"consumer a\nconsumer b --group g session.timeout.ms=6000 # mine\n", "group.protocol=consumer",
+			"consumer a\nconsumer b --group g group.protocol=consumer # mine\n"},
+		{"consumer k --group g heartbeat.interval.ms=50000 session.timeout.ms=60000\n",
+			"group.protocol=consumer", "consumer k --group g group.protocol=consumer\n"},
+		{"consumer k --group g heartbeat.interval.ms=500 session.timeout.ms=2000\n",
+			"group.protocol=consumer", "consumer k --group g group.protocol=consumer\n"},
+		{"consumer k --group g group.protocol=consumer group.remote.assignor=range\n",
+			"group.protocol=classic", "consumer k --group g\n"},
+		{"consumer k1 --group g\n", "group.protocol=consumer; add-member",
+			"consumer k1 --group g group.protocol=consumer\n" +
+				"consumer k2 --group g group.protocol=consumer\n"},
 		{"consumer k --commit after\n", "enable.auto.commit=true",
 			"consumer k enable.auto.commit=true\n"},
 		{"consumer k --group g\n", "partition.assignment.strategy=range,cooperative-sticky",
@@ -99,6 +110,23 @@ func TestThePanelShowsTheValueOfEachScope(t *testing.T) {
 	} {
 		if !strings.Contains(string(p.Controls), want) {
 			t.Errorf("no %s in %s", want, p.Controls)
+		}
+	}
+}
+
+func TestThePanelOffersOnlyTheSettingsOfTheProtocol(t *testing.T) {
+	p := open(t, three+twoCooks, nil)
+	for _, protocol := range []string{"consumer", "classic"} {
+		p.do("group.protocol=" + protocol)
+		controls := string(p.Controls)
+		if !strings.Contains(controls, `"control":"protocol-setting","value":"`+protocol) {
+			t.Errorf("the protocol is not %s in %s", protocol, controls)
+		}
+		for _, name := range []string{`"session.timeout.ms"`, `"partition.assignment.strategy"`} {
+			isOffered := strings.Contains(controls, name)
+			if isOffered != (protocol == "classic") {
+				t.Errorf("with the %s protocol, %s is offered: %t", protocol, name, isOffered)
+			}
 		}
 	}
 }
