@@ -691,7 +691,10 @@ export interface PlayStep {
   /** The consumer groups that the command has concerned. */
   groups?: {
     name: string;
-    state: "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable" | "Dead";
+    state: "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable" | "Dead"
+      | "Assigning" | "Reconciling";
+    /** Absent until the group uses the consumer protocol, whose `generation` is its epoch. */
+    protocol?: "classic" | "consumer";
     generation: number;
     leader: string | null;
     /** With the `state` that `show groups` prints, and what each believes. */
@@ -893,7 +896,7 @@ export interface StoryTables {
     position: Integer | null;
     /**
      * - "owned": the consumer reads the partition.
-     * - "moving": the group's leader has assigned it to this member, which has yet to take it.
+     * - "moving": the group has assigned it to this member, which has yet to take it.
      * - "stale": the member believes that it owns it, but the group has dropped the member.
      */
     standing: "owned" | "moving" | "stale";
@@ -903,13 +906,16 @@ export interface StoryTables {
   /** The consumer groups, by name. A consumer that started without `--group` has none. */
   groups: {
     /** Kafka's name for the state. A group that nobody has joined yet is "Empty". */
-    state: "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable";
+    state: "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable"
+      | "Assigning" | "Reconciling";
     generation: number;
-    assignor: "range" | "roundrobin" | "cooperative-sticky";
+    assignor: "range" | "roundrobin" | "cooperative-sticky" | "uniform";
     /** Actor ids: the member that computes the assignment, and all that the coordinator lists. */
     leader: string | null; members: string[];
     /** The sum of the group's `lags`. */
     lag: Integer;
+    /** Absent until the group uses the consumer protocol, whose `generation` is its epoch. */
+    protocol?: "classic" | "consumer";
   };
   /** The consumers that started with `--group`. The id is the actor's. */
   members: {

@@ -19,13 +19,23 @@ import { ciTest } from "../support/tier.js";
 
 const readJSON = (name) => JSON.parse(readFileSync(join(dist, name), "utf8"));
 
+/**
+ * Reports whether a type on one line has the members of a released one. As in any other type, a
+ * union may have gained alternatives.
+ */
+function keepsMembers(current, released) {
+  const members = current.split("; ");
+  return released.split("; ").slice(0, -1)
+    .every((member, i) => members[i] === member || members[i]?.startsWith(`${member} | "`));
+}
+
 /** Fails for each recorded line that features lacks. Additions pass. */
 function requireReleased(name, features) {
   const current = new Set(features);
   record(name, `${[...current].sort().join("\n")}\n`);
   // A Partial type or an intersection is on one line, and so are members added at its end.
   const isKept = (line) => current.has(line) || /(: Partial<| & )\{.*; \}>?$/.test(line)
-    && [...current].some((each) => each.startsWith(line.slice(0, line.lastIndexOf("}"))));
+    && [...current].some((each) => keepsMembers(each, line));
   assert.deepEqual(recorded(name).flatMap(({ release, text }) => text.trimEnd().split("\n")
     .filter((line) => !isKept(line)).map((line) => `${release}/${name}: ${line}`)), []);
 }

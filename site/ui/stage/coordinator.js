@@ -3,7 +3,7 @@
 import { h } from "../dom.js";
 import { hostedCoordinator } from "./conditions.js";
 import { around, middleOf, rightOf } from "./geometry.js";
-import { stateChip } from "./groups.js";
+import { generationText, stateChip } from "./groups.js";
 import { chip, chipWidth, fitChip, octagon, tintOf } from "./marks.js";
 import { glyph, label, line, rect } from "./shapes.js";
 import { measure } from "./text.js";
@@ -101,7 +101,7 @@ function groupEntries(t, { state }, name) {
   const [committed, pending] = [offsets("commits"), offsets("pendingCommits")];
   return [
     ends(group ? name : t("stage.group", { name }),
-      group ? t("stage.generation.short", group) : "", 700),
+      group ? generationText(t, group, "short") : "", 700),
     ...group ? [chipped(stateChip(t, group.state))] : [],
     ...committed ? [ends(t("stage.flag.committed", { offset: committed }), "", 400, "indigo")] : [],
     ...pending ? [ends(t("stage.flag.pending", { offset: pending }), "", 700, "indigo")] : [],

@@ -148,7 +148,8 @@ export function describe(t, state) {
     ...[...state.outgoing.values()].slice(0, MAX_RECORDS).map((batch) =>
       t("stage.say.batch", { ...batch, name: nameOf(batch.actor),
         state: t(`stage.say.batch.${batch.state}`) })),
-    ...[...state.groups].map(([name, group]) => t("stage.say.group",
+    ...[...state.groups].map(([name, group]) => t(
+      group.protocol === "consumer" ? "stage.say.group-epoch" : "stage.say.group",
       { ...group, name, state: t(`stage.group.${group.state}`) })),
     ...[...state.members.values()].map(({ actor, group, status, frozen }) => t("stage.say.member", {
       name: nameOf(actor), group, list: !state.actors.get(actor)?.up ? t("stage.status.stopped")

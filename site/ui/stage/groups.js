@@ -16,7 +16,7 @@ import { measure } from "./text.js";
 
 /** @type {Record<StoryTables["groups"]["state"], Chip["kind"]>} */
 const STATES = { Empty: "note", PreparingRebalance: "waiting", CompletingRebalance: "waiting",
-  Stable: "ok" };
+  Assigning: "waiting", Reconciling: "waiting", Stable: "ok" };
 
 /** @satisfies {Record<string, [fill: string, outline: string, dashes: object, mark: string]>} */
 const LOOKS = {
@@ -36,6 +36,15 @@ export const stateChip = (t, state) =>
   ({ kind: STATES[state] ?? "note", label: t(`stage.group.${state}`) });
 
 /**
+ * The consumer protocol counts epochs instead of generations.
+ * @param {Translate} t
+ * @param {Pick<StoryTables["groups"], "generation" | "protocol">} group
+ * @param {"short" | "long"} form
+ */
+export const generationText = (t, group, form) =>
+  t(`stage.generation.${group.protocol === "consumer" ? "epoch" : form}`, group);
+
+/**
  * Draws a group's box, with its name, generation and state at the top.
  * @param {Translate} t
  * @param {string} name
@@ -49,7 +58,7 @@ export function groupView(t, name, group, box, cast) {
   const [left, right] = [box.x + inset, box.x + box.w - inset];
   const shows = (/** @type {string} */ detail) => cast?.uses.has(detail) ?? true;
   const generation = group && shows("generation")
-    ? t(`stage.generation.${box.w < 190 ? "short" : "long"}`, group) : "";
+    ? generationText(t, group, box.w < 190 ? "short" : "long") : "";
   const state = group && fitChip(stateChip(t, group.state), box.w - 2 * inset, 12);
   const detail = { colour: "soft", anchor: /** @type {const} */ ("end") };
   const max = right - left - measure(generation, 12, 400) - 4;

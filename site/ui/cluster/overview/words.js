@@ -88,7 +88,8 @@ export function membersOf(facts, group) {
  */
 export function memberWords(facts, id) {
   const { t, cast, state } = facts;
-  const own = [...state.assignments.values()].filter(({ actor }) => actor === id);
+  const own = [...state.assignments.values()]
+    .filter(({ actor, standing }) => actor === id && standing !== "moving");
   const partitions = cast.partitions.filter((each) => own.some((row) => row.partition === each))
     .map((each) => cast.labelOf(each));
   const member = state.members.get(id);
