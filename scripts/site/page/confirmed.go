@@ -3,6 +3,7 @@ package page
 import (
 	"strings"
 
+	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee/lessons"
 	"kaenlog/scripts/site/source"
 )
@@ -11,6 +12,9 @@ import (
 type Mark struct {
 	Version   string   `json:"version"`
 	Sentences []string `json:"sentences"` // the keys of messages, after "confirmed."
+
+	// Newer is a later Kafka that has played the scenario too. A sentence has its outcome.
+	Newer string `json:"newer,omitempty"`
 }
 
 // loadMarks reads the recordings of the scenarios.
@@ -24,12 +28,16 @@ func (c *course) loadMarks() {
 		if confirmed == nil {
 			continue
 		}
-		m := Mark{confirmed.Version, []string{confirmed.PlayedBy}}
+		m := Mark{Version: confirmed.Version, Sentences: []string{confirmed.PlayedBy}}
 		if confirmed.Refetched {
 			m.Sentences = append(m.Sentences, "refetched")
 		}
 		if confirmed.PowerCut {
 			m.Sentences = append(m.Sentences, "power-cut")
+		}
+		if confirmed.Newer != lessons.NotRun {
+			m.Newer = recording.NewerVersion
+			m.Sentences = append(m.Sentences, string(confirmed.Newer))
 		}
 		c.marks[name] = m
 	}
@@ -38,8 +46,9 @@ func (c *course) loadMarks() {
 // markText returns a scenario's mark, or "" if it has none.
 func (e *edition) markText(scenario string) string {
 	var text []string
-	for _, key := range e.marks[scenario].Sentences {
-		text = append(text, e.T("confirmed."+key, "version", e.marks[scenario].Version))
+	m := e.marks[scenario]
+	for _, key := range m.Sentences {
+		text = append(text, e.T("confirmed."+key, "version", m.Version, "newer", m.Newer))
 	}
 	return strings.Join(text, " ")
 }

@@ -4,11 +4,35 @@ import (
 	"html"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/internal/recording"
 )
+
+// rerunsFile returns a record of the newer Kafka's run of some scenarios, with what differed.
+func rerunsFile(t *testing.T, changes map[string][]recording.Change) *fstest.MapFile {
+	reruns := recording.Reruns{}
+	for name, differences := range changes {
+		script, err := os.ReadFile(filepath.Join(repoDir, "site/content/scenarios", name+".klog"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		reruns.Set(name, string(script), differences)
+	}
+	file := filepath.Join(t.TempDir(), "reruns")
+	if err := reruns.Write(file); err != nil {
+		t.Fatal(err)
+	}
+	data, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &fstest.MapFile{Data: data}
+}
 
 func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 	const changed = "site/content/scenarios/shop-min-bytes.klog"
@@ -16,7 +40,13 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	repo := overlay{os.DirFS(repoDir), fstest.MapFS{changed: {Data: append(script, "# edited\n"...)}}}
+	repo := overlay{os.DirFS(repoDir), fstest.MapFS{
+		changed: {Data: append(script, "# edited\n"...)},
+		"scripts/referee/lessons/" + recording.RerunsFile: rerunsFile(t, map[string][]recording.Change{
+			"shop-long-poll":    nil,
+			"shop-out-of-range": {{Key: "9 expect error=1", Reference: "1", Newer: "0"}},
+		}),
+	}}
 	sources, err := Load(repo)
 	if err != nil {
 		t.Fatal(err)
@@ -28,6 +58,8 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 		{"en/04-fetch", "playground-park-fetch", "Confirmed on a Kafka 4.1.0 broker"}, // its example
 		{"en/04-fetch", "golden-out-of-range", "Confirmed on Kafka 4.1.0's own log code"},
 		{"en/04-fetch", "golden-below-high-watermark", "Confirmed on a Kafka 4.1.0 cluster"},
+		{"en/04-fetch", "golden-long-poll", "Kafka 4.4.0 passes the same checks"},
+		{"en/04-fetch", "golden-out-of-range", "On Kafka 4.4.0, at least one check has a different"},
 		{"en/06-compaction", "golden-last-value", "so the fetch was repeated"},
 		{"en/06-compaction", "golden-swap-crash", "The power cut was simulated"},
 		{"en/04-fetch", "golden-min-bytes", ""},           // changed since it was recorded
@@ -47,8 +79,12 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, want := range map[string]Mark{"lost-ack": {"4.1.0", []string{"broker", "power-cut"}},
-		"shop-min-bytes": {}, "snapshots": {}} {
+	for name, want := range map[string]Mark{
+		"lost-ack":          {"4.1.0", []string{"broker", "power-cut"}, ""},
+		"shop-out-of-range": {"4.1.0", []string{"classes", "differs"}, "4.4.0"},
+		"shop-min-bytes":    {},
+		"snapshots":         {},
+	} {
 		if got := client.Content.Confirmed[name]; !reflect.DeepEqual(got, want) {
 			t.Errorf("the playground's mark of %s is %v, want %v", name, got, want)
 		}

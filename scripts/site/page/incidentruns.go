@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee/lessons"
 	"kaenlog/scripts/site/evidence"
 	"kaenlog/scripts/site/incident"
@@ -20,6 +21,7 @@ type playedIncident struct {
 	*incident.Incident
 	replays     map[string]*incidentReplay // by language
 	confirmedOn string                     // the version of Kafka, or "" without a current recording
+	DiffersOn   string                     // a later Kafka on which its outcome differs, or ""
 }
 
 // incidentReplay is an incident's run without any change, and its evidence at the alert.
@@ -89,6 +91,9 @@ func (in *playedIncident) play(repo fs.FS, errs *source.Errors) {
 	}
 	if confirmed != nil {
 		in.confirmedOn = confirmed.Version
+		if confirmed.Newer == lessons.Differs {
+			in.DiffersOn = recording.NewerVersion
+		}
 	}
 }
 

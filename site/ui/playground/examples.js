@@ -52,5 +52,5 @@ export function examplesMenu(playground) {
 export function confirmation({ t, script }) {
   const mark = __KLOG_CONTENT__.confirmed[exampleOf(script)];
   return mark && h("p", { class: "note confirmed" },
-    mark.sentences.map((key) => t(`confirmed.${key}`, { version: mark.version })).join(" "));
+    mark.sentences.map((key) => t(`confirmed.${key}`, { ...mark })).join(" "));
 }

@@ -111,7 +111,10 @@ export class Transcript {
       props: { class: classes.filter(Boolean).join(" ") },
       title,
       head: [mark && button(t("confirmed.badge", { version: mark.version }), toggle("explainsMark"),
-        { "class": "badge", "aria-expanded": this.explainsMark }), verdict],
+        { "class": "badge", "aria-expanded": this.explainsMark }),
+      mark && mark.sentences.includes("differs")
+        && h("span", { class: "badge-note" }, t("confirmed.badge-differs", { newer: mark.newer })),
+      verdict],
       tools: [
         button(t("play.all-lines", { count }), toggle("isWhole"),
           { class: "tool whole", "aria-pressed": this.isWhole }),
