@@ -236,3 +236,25 @@ ciTest("in random stories, labels and flags fit and never overlap", async () => 
     }
   }
 });
+
+const busyMember = (protocol, rate = "0") => [CLUSTER.replace("partitions=3", "partitions=6"),
+  `consumer k1 --group g group.protocol=${protocol}`, "wait 1s",
+  `consumer k2 --group g group.protocol=${protocol}`, "wait 15s",
+  "load 6/s", `rate k2 ${rate}`, "wait 5s",
+  `consumer k3 --group g group.protocol=${protocol}`, "wait 20s", "rate k2 50/s", "wait 15s"];
+const AS_LESSON = { isLesson: true, isCompact: true, isFinished: true };
+
+test("a lesson draws who owns what, if a member joins while another is stuck", async () => {
+  const wordsAt = (recording, ms) =>
+    timeline().picture(frameAt(recording, ms, AS_LESSON)).svg.props["aria-label"];
+  const classic = await record(busyMember("classic"));
+  assert.match(wordsAt(classic, Infinity), /k1: .*P0 P1 P2; no partitions for \d\d s; P0 P1, k2/);
+  assert.match(wordsAt(classic, 31_000), /stuck, holds P3 P4 P5, k3: no partitions for 10 s$/);
+  const consumer = await record(busyMember("consumer"));
+  assert.match(wordsAt(consumer, Infinity), /P0 P1 P2; P0 P1, k2: .* s; P2; P2 P5$/);
+  for (const lang of ["en", "th"]) {
+    assertFits(frameAt(consumer, Infinity, { ...AS_LESSON, width: 320 }), lang, "owners");
+  }
+  const healthy = await record(busyMember("classic", "50/s"));
+  assert.deepEqual(labelsOf(frameAt(healthy, Infinity, AS_LESSON), "owners"), []);
+});

@@ -314,7 +314,8 @@ export class Guide {
     const [from = 0, to = 0] = step.switch ? [bounds[0], bounds[index - first]]
       : bounds.slice(index - first);
     const isOwn = track >= step.track && !this.isSwitched(index, track);
-    return { from, to, key: isOwn && step.key || "", open: step.open ?? "" };
+    const hasKey = isOwn || step.key === HEADLINE; // every story has a headline
+    return { from, to, key: hasKey && step.key || "", open: step.open ?? "" };
   }
 
   /**

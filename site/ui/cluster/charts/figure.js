@@ -25,6 +25,8 @@ const FORMS = {
   compact: { left: 148, side: 0, flagY: 13, trackY: 34, top: 42, pitch: 36, foot: 18, size: 13 },
   lesson: { left: 20, side: 0, flagY: 69, trackY: 52, top: 52, pitch: 0, foot: 26, size: 12 },
 };
+/** The lesson's form with a row for each member, whose names stand on the left. */
+const OWNERS_FORM = { ...FORMS.lesson, left: 64, flagY: 105, trackY: 88, top: 88 };
 
 /** @type {(runs: Series[], frame: Frame) => Chart[]} */
 function chartsOf(runs, { isLesson, isCompact, isFile }) {
@@ -51,7 +53,8 @@ export function layoutOf(runs, frame) {
   const charts = chartsOf(runs, frame);
   const hasCharts = charts.length > 0;
   const form = formOf(frame, hasCharts);
-  const sizes = FORMS[form];
+  const owners = form === "lesson" && runs[0]?.owners.isSubject ? runs[0].owners : null;
+  const sizes = owners ? OWNERS_FORM : FORMS[form];
   const width = frame.width - sizes.side;
   // Two charts share the height that the totals need beside them.
   const pitch = form === "wide" ? Math.floor(sizes.pitch * 3 / charts.length) : sizes.pitch;
@@ -62,6 +65,7 @@ export function layoutOf(runs, frame) {
   const range = { ...frame, endMs: Math.max(frame.endMs, ...peerEnds) };
   const peaks = runs.map((run) => charts[0] === "lag" ? run.highestLag : run.longestWaitMs);
   return { ...sizes, form, charts, width, pitch, bottom, left, height: bottom + sizes.foot,
+    owners, // if set, a lesson draws them in place of its chart
     highest: Math.max(...peaks), // the top of a lesson's chart
     flagsLeft: hasCorner ? left - 8 : 4, axis: axisOf(range, left, width - 20, hasCharts) };
 }

@@ -8,6 +8,7 @@ import { measure } from "../../stage/text.js";
 import { SECOND, durationText } from "./axis.js";
 import { ticksView } from "./figure.js";
 import { plainFlagView } from "./flags.js";
+import { ownersView } from "./owners-chart.js";
 import { LEAST_LAG } from "./plots.js";
 
 /** @import { Point } from "../../stage/geometry.js" */
@@ -95,9 +96,10 @@ function chartView(t, { charts: [chart], highest, axis, trackY, width }, columns
  * @param {Flag[]} flags
  */
 export function lessonFigureView(t, layout, columns, flags) {
-  const { axis: { left, right }, trackY, flagY } = layout;
+  const { axis: { left, right }, trackY, flagY, owners } = layout;
   return [
-    chartView(t, layout, columns),
+    owners ? ownersView(t, owners, layout.axis, columns.at(-1)?.toMs ?? 0)
+      : chartView(t, layout, columns),
     rect({ x: left - 2, y: trackY - 2, w: right - left + 4, h: 4 }, 2, "hair"),
     ticksView(t, layout, flags),
     h("g", null, flags.map((flag) => plainFlagView(flag, flagY, trackY))),

@@ -2,6 +2,7 @@
 // one search for each of its columns, however long the story is.
 
 import { SECOND } from "./axis.js";
+import { Owners } from "./owners.js";
 
 /** @import { StoryTables } from "../../../embed/klog.mjs" */
 /** @import { Recording } from "../../player/recording.js" */
@@ -69,6 +70,8 @@ export class Series {
     this.hasRisingLag = false;
     this.longestWaitMs = 0;
     this.highestLag = 0;
+    this.owners = new Owners();
+    this.owners.read(recording.story.setup, recording.startMs);
     /** @private @type {Sample[]} */
     this.samples = [];
     /** @private @type {Stretch[]} each sample merged with the earlier ones of its column */
@@ -84,7 +87,8 @@ export class Series {
   /** Reads the events that the recording has gained. */
   catchUp() {
     const { events } = this.recording;
-    for (const { kind, changes, index } of events.slice(this.count)) {
+    for (const { kind, changes, index, timeMs } of events.slice(this.count)) {
+      this.owners.read(changes, Number(timeMs));
       this.hasLoad ||= kind === "load";
       for (const { table, id, set } of changes) {
         if (table === "actors") this.hasConsumer ||= set?.role === "consumer";

@@ -8,6 +8,7 @@ import { SECOND, durationText } from "./axis.js";
 import { figureView, layoutOf } from "./figure.js";
 import { mainMarks, placeFlags } from "./flags.js";
 import { lessonFigureView } from "./lesson-figure.js";
+import { describeOwners } from "./owners-chart.js";
 import { countWhile, seriesOf } from "./series.js";
 import { tableView, totalsView } from "./text.js";
 
@@ -98,9 +99,11 @@ export class Timeline extends Canvas {
     const draw = isLesson ? lessonFigureView : figureView;
     return this.keep("picture", [flags, untilMs, isText, isLesson && layout.highest], () => {
       const columns = charts[0] ? series.columns(startMs, untilMs, axis.columnMs) : [];
+      const words = [t("player.timeline"), ...flags.map(({ mark }) => mark.label),
+        ...layout.owners ? describeOwners(t, layout.owners, untilMs) : []];
       return { layout, marks, table: isText && charts[0] && tableView(t, layout, columns, marks),
         svg: h("svg", { width, height, "viewBox": `0 0 ${width} ${height}`, "role": "img",
-          "aria-label": [t("player.timeline"), ...flags.map(({ mark }) => mark.label)].join(", "),
+          "aria-label": words.join(", "),
         }, draw(t, layout, columns, flags)) };
     });
   }

@@ -1,0 +1,36 @@
+// Choosing a group's protocol: in chapter 10, and in an incident.
+
+import { expect } from "@playwright/test";
+
+import { test } from "../support/fixture.js";
+import { guideOf } from "../support/guide.js";
+
+test("a switch replays the busy kitchen with either protocol @smoke", async ({ page, site }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`${site.url}en/10-groups.html#kip-848`);
+  const { element, list } = guideOf(page, "golden-busy-member-classic");
+  const protocol = list.getByRole("switch", { name: "Use the consumer protocol" });
+  const chart = element.getByRole("img", { name: /^Timeline.*kitchen1:/ });
+  const sentence = (words) => element.getByText(words).filter({ visible: true });
+
+  await protocol.click();
+  await expect(protocol).toBeChecked();
+  await expect(chart).toHaveAccessibleName(/P0 P1 P2; P0 P1, kitchen2: .* s; P2; P2 P5$/);
+  await expect(sentence("kitchen 1 never stops")).not.toHaveCount(0);
+
+  await protocol.click();
+  await expect(protocol).not.toBeChecked();
+  await expect(chart).toHaveAccessibleName(/P0 P1 P2; no partitions for 24 s; P0 P1, kitchen2/);
+  await expect(sentence("had no partitions for 24 seconds")).not.toHaveCount(0);
+  await expect(sentence("kitchen 1 never stops")).toHaveCount(0);
+});
+
+test("in an incident, the consumer protocol undoes a classic setting", async ({ page, site }) => {
+  await page.goto(`${site.url}en/on-call-stalled-kitchens.html`);
+  const timeout = page.getByRole("combobox", { name: "session.timeout.ms" });
+  const original = await timeout.inputValue();
+  await timeout.selectOption({ label: "10000 (10 s)" });
+  await page.getByRole("combobox", { name: "group.protocol" }).selectOption({ label: "consumer" });
+  await expect(timeout).toHaveValue(original);
+  await expect(page.getByText("a change to session.timeout.ms")).toBeVisible();
+});
