@@ -93,7 +93,7 @@ the group is stable in epoch 2
 till-7bbQ asks where to start in t-2 → the group has no committed offset, ` +
 		`so auto.offset.reset decides
 till-a cannot commit t-0 in epoch 1 → STALE_MEMBER_EPOCH
-the static member till-7bbQ leaves, but keeps its partitions until its session ends
+the static member till-7bbQ leaves, but keeps its partitions for its session
 till-7bbQ is removed: no heartbeat within its session timeout
 the group is in epoch 3, because a member was removed; the broker assigns with uniform
 the target of till-a is t-0..2
@@ -114,6 +114,17 @@ till-a sends a heartbeat in epoch 3 → UNKNOWN_MEMBER_ID
 		if !strings.ContainsFunc(line, func(r rune) bool { return unicode.Is(unicode.Thai, r) }) {
 			t.Errorf("not in Thai: %s", line)
 		}
+	}
+}
+
+func TestThePartitionsOfADeletedTopicAreCounted(t *testing.T) {
+	f, a := startGroups(t), consumerJoin("g", "a")
+	f.beat(a)
+	ask[kmsg.Response](f,
+		&kmsg.DeleteTopicsRequest{Version: 1, TopicNames: []string{"t"}, TimeoutMillis: 1})
+	f.beat(a)
+	if !strings.HasSuffix(f.narration.String(), "must give up 3 partitions whose topic is deleted\n") {
+		t.Error(&f.narration)
 	}
 }
 

@@ -87,11 +87,20 @@ func (b *Broker) narrateReconciliation(e group.Event) {
 // assignmentList is partitionList for the consumer protocol, which may name a deleted topic.
 func (b *Broker) assignmentList(topics []group.TopicPartitions) string {
 	var named []kafkafmt.TopicPartitions
+	deleted := 0
 	for _, t := range topics {
-		named = append(named, kafkafmt.TopicPartitions{Partitions: t.Partitions,
-			Topic: cmp.Or(t.Topic, b.words().Say("deleted topic", "topic ที่ลบแล้ว"))})
+		if t.Topic == "" {
+			deleted += len(t.Partitions)
+		} else {
+			named = append(named, kafkafmt.TopicPartitions{Topic: t.Topic, Partitions: t.Partitions})
+		}
 	}
-	return b.partitionList(named)
+	list := b.partitionList(named)
+	if deleted > 0 {
+		list += b.words().Say(", {0:partition} whose topic is deleted",
+			", {0} partition ของ topic ที่ลบไป", deleted)
+	}
+	return strings.TrimPrefix(list, ", ")
 }
 
 func withoutPartitions(all, removed []group.TopicPartitions) (rest []group.TopicPartitions) {

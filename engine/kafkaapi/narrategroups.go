@@ -89,7 +89,7 @@ func (b *Broker) narrateGroup(e group.Event) {
 	case group.MemberReconciled:
 		b.narrateReconciliation(e)
 	case group.MemberAway:
-		b.narrate(subject, "the static member {0} leaves, but keeps its partitions until its session ends",
+		b.narrate(subject, "the static member {0} leaves, but keeps its partitions for its session",
 			"static member {0} ออกไปชั่วคราว แต่ยังถือ partition ไว้จนหมด session", member)
 	case group.GroupDeleted:
 		if e.Cause == group.Idle {
