@@ -38,6 +38,8 @@ func (r *report) Record(b batch.Batch, rec *batch.Record) {
 		r.offsetCommit(&commit)
 	} else if group, ok := kafkafmt.ParseGroupMetadata(rec.Key, rec.Value); ok {
 		r.groupMetadata(&group)
+	} else if part, ok := kafkafmt.ParseConsumerGroupRecord(rec.Key, rec.Value); ok {
+		r.consumerGroup(&part)
 	} else if txn, ok := kafkafmt.ParseTransaction(rec.Key, rec.Value); ok {
 		r.transactionMetadata(&txn)
 	}
@@ -85,27 +87,29 @@ func (r *report) offsetCommit(c *kafkafmt.OffsetCommit) {
 	r.close('}')
 }
 
-func (r *report) groupMetadata(g *kafkafmt.GroupMetadata) {
-	optional := func(key, text, value string) {
-		if r.json || value != "" {
-			r.field(key, text, value)
-		}
+// optionalField adds a field that the text leaves out if it is empty.
+func (r *report) optionalField(key, text, value string) {
+	if r.json || value != "" {
+		r.field(key, text, value)
 	}
+}
+
+func (r *report) groupMetadata(g *kafkafmt.GroupMetadata) {
 	r.open("groupMetadata", '{')
 	r.field("group", "  group: ", g.Group)
 	if r.mark("deleted", g.Deleted); !g.Deleted {
 		r.number("generation", ", generation ", int64(g.Generation))
-		optional("protocolType", ", protocol type ", g.ProtocolType)
-		optional("protocol", ", protocol ", g.Protocol)
-		optional("leader", ", leader ", g.Leader)
+		r.optionalField("protocolType", ", protocol type ", g.ProtocolType)
+		r.optionalField("protocol", ", protocol ", g.Protocol)
+		r.optionalField("leader", ", leader ", g.Leader)
 		r.number("timestamp", ", timestamp ", g.Timestamp)
 		r.open("members", '[')
 		for _, m := range g.Members {
 			r.open("", '{')
 			r.field("id", "  member ", m.ID)
-			optional("instanceId", ", instance ", m.InstanceID)
-			optional("clientId", ", client ", m.ClientID)
-			optional("clientHost", ", host ", m.ClientHost)
+			r.optionalField("instanceId", ", instance ", m.InstanceID)
+			r.optionalField("clientId", ", client ", m.ClientID)
+			r.optionalField("clientHost", ", host ", m.ClientHost)
 			r.number("sessionTimeoutMs", "", int64(m.SessionTimeoutMs))
 			r.number("rebalanceTimeoutMs", "", int64(m.RebalanceTimeoutMs))
 			if assigned, ok := kafkafmt.ParseAssignment(m.Assignment); ok && g.ProtocolType == "consumer" {
@@ -147,17 +151,21 @@ func (r *report) topicPartitions(key string, topics []kafkafmt.TopicPartitions) 
 	for _, t := range topics {
 		r.open("", '{')
 		r.field("topic", ", topic ", t.Topic)
-		r.open("partitions", '[')
-		for i, index := range t.Partitions {
-			if !r.json {
-				r.say(" ")
-			} else if i > 0 {
-				r.say(",")
-			}
-			r.buf = strconv.AppendInt(r.buf, int64(index), 10)
-		}
-		r.close(']')
+		r.partitionIndexes(t.Partitions)
 		r.close('}')
+	}
+	r.close(']')
+}
+
+func (r *report) partitionIndexes(indexes []int32) {
+	r.open("partitions", '[')
+	for i, index := range indexes {
+		if !r.json {
+			r.say(" ")
+		} else if i > 0 {
+			r.say(",")
+		}
+		r.buf = strconv.AppendInt(r.buf, int64(index), 10)
 	}
 	r.close(']')
 }

@@ -393,6 +393,19 @@ export interface RecordItem {
       assignment?: { topic: string; partitions: Integer[] }[];
     }[];
   };
+  /** A decoded record of a group with `group.protocol=consumer`. Its type decides the fields. */
+  consumerGroup?: {
+    group: string; deleted: boolean;
+    /** Kafka's name without "ConsumerGroup", such as "MemberMetadata". */
+    type: string;
+    member?: string; epoch?: Integer; previousEpoch?: Integer; state?: string;
+    instanceId?: string; rackId?: string; clientId?: string; clientHost?: string;
+    assignor?: string; rebalanceTimeoutMs?: Integer;
+    regex?: string; topics?: string[]; timestamp?: Integer;
+    target?: { topicId: string; partitions: Integer[] }[];
+    assigned?: { topicId: string; partitions: Integer[] }[];
+    revoking?: { topicId: string; partitions: Integer[] }[];
+  };
   /** A decoded `__transaction_state` record. A tombstone has no optional fields. */
   transactionMetadata?: {
     transactionalId: string; deleted: boolean;
