@@ -22,8 +22,9 @@ const growthGoal = 12
 // growth compares the cost of some work with that of a tenth of it.
 func (b *bench) growth() ([]row, error) {
 	played, errPlay := b.play(9, []string{script(10_000), script(1000)})
+	joins, errJoin := sample(b.ctx, 15, []int{100, 10}, timeJoin)
 	verified, err := b.verify(math.MaxInt32, 200<<20)
-	if err := errors.Join(errPlay, err); err != nil {
+	if err := errors.Join(errPlay, errJoin, err); err != nil {
 		return nil, err
 	}
 	long, short := played[0], played[1]
@@ -32,6 +33,8 @@ func (b *bench) growth() ([]row, error) {
 			beside("1,000 commands", short.ms[0], growthGoal),
 		compared("the bytes that they allocate", "MB", long.memory).
 			beside("1,000 commands", short.memory[0], growthGoal),
+		compared("a join in the consumer protocol, with 100 members", "ms", joins.ms[:1]).
+			beside("10 members", joins.ms[1], growthGoal),
 		compared("verifying 2 GiB, a tenth damaged", "ms", verified[0].ms).
 			beside("200 MiB", verified[1].ms[0], growthGoal),
 	}, nil
