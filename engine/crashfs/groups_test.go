@@ -1,6 +1,7 @@
 package crashfs_test
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -46,7 +47,17 @@ var groupSteps = []groupStep{
 		return err
 	},
 	commitBoth(group.Identity{Group: "cooks"}, -1, 3),
+	consumerHeartbeat("bob", group.JoinEpoch), // the group changes its protocol
+	consumerHeartbeat("bob", group.LeaveEpoch),
 	func(_ *broker.Broker, c *broker.Coordinator) error { return c.Delete("cooks") },
+}
+
+func consumerHeartbeat(memberID string, epoch int32) groupStep {
+	return func(_ *broker.Broker, c *broker.Coordinator) error {
+		_, err := c.ConsumerHeartbeat(&group.ConsumerHeartbeat{Epoch: epoch, Topics: []string{topic},
+			Identity: group.Identity{Group: "cooks", MemberID: memberID}, Owned: []group.TopicPartitions{}})
+		return err
+	}
 }
 
 func commitBoth(id group.Identity, generation int32, offset int64) groupStep {
@@ -79,7 +90,11 @@ func groupOf(t *testing.T, b *broker.Broker) string {
 		t.Fatal(err)
 	}
 	d, _ := c.Describe("cooks")
-	return fmt.Sprint(d, offsets, b.Metadata().Topic(topic) != nil)
+	described, err := json.Marshal(d)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return fmt.Sprint(string(described), offsets, b.Metadata().Topic(topic) != nil)
 }
 
 func TestAGroupAndItsOffsetsSurviveEveryCrash(t *testing.T) {

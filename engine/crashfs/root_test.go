@@ -20,6 +20,7 @@ var overrides = []meta.Override{{Name: "retention.bytes", Text: "12345"}}
 
 func openRoot(t testing.TB, fsys vfs.FS) (*broker.Broker, error) {
 	s := meta.Settings{SegmentBytes: 2 * numbered(t, 0).Size(), Snapshots: true, Fencing: true}
+	s.Groups.ConsumerSessionTimeoutMs = 45_000
 	b := newBroker(fsys, s, func(cfg *broker.Config) {
 		cfg.AsKafka, cfg.Groups.NewMemberID = true, func(string) string { return cooks.MemberID }
 	})

@@ -25,7 +25,8 @@ var plugTests = []string{"./engine/power"}
 // mutations are the changes that the engine's tests must notice. A place that moved makes the
 // run stop and say so: then the entry is brought along with the code, never dropped.
 var mutations = slices.Concat(syncMutations, appendMutations, cleaningMutations, replicaMutations,
-	groupPropertyMutations, transactionMutations, recordingMutations, produceMutations)
+	groupPropertyMutations, transactionMutations, recordingMutations, produceMutations,
+	consumerProtocolMutations)
 
 var writeDuplicates = []edit{{produceFile,
 	"\t\tcase producer.Duplicate:\n",

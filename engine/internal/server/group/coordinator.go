@@ -18,8 +18,8 @@
 // In the consumer protocol (KIP-848), the coordinator assigns the partitions, and each member
 // follows at its own pace. Its files are consumer*.go; begin at Coordinator.ConsumerHeartbeat.
 //
-// Differs from Kafka: a group cannot mix the protocols, as with group.consumer.migration.policy set
-// to disabled. An empty group takes the protocol of its next member.
+// Differs from Kafka: a group cannot mix the protocols. An empty group takes the protocol of its
+// next member.
 //
 // Source: GroupMetadataManager, ClassicGroup and OffsetMetadataManager, 4.1.0.
 package group

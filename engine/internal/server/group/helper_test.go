@@ -23,16 +23,19 @@ type fixture struct {
 	ids      map[string]string // the latest member id of each name
 	static   map[string]bool
 	made     int
+	topics   fakeTopics
 }
 
 func newFixture(t *testing.T, s Settings) *fixture {
-	f := &fixture{T: t, settings: s, nowMs: 1000, ids: map[string]string{}, static: map[string]bool{}}
+	f := &fixture{T: t, settings: s, nowMs: 1000, ids: map[string]string{}, static: map[string]bool{},
+		topics: fakeTopics{}}
 	f.restart()
 	return f
 }
 
 func (f *fixture) restart() {
 	f.c = New(Config{Settings: f.settings, Exists: func(p Partition) bool { return p.Topic != "gone" },
+		Topics: f.topics, MatchTopics: f.topics.match,
 		NewMemberID: func(prefix string) string { f.made++; return fmt.Sprint(prefix, "-", f.made) }})
 	for _, r := range f.log {
 		f.c.Replay(r.Key, r.Value, func(string) bool { return true }, f.nowMs)

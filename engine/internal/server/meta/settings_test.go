@@ -47,8 +47,8 @@ func TestEachDriverKeepsItsDefaults(t *testing.T) {
 	serve.MaxRequestBytes, serve.MaxQueuedBytes = 100<<20, 128<<20
 	serve.Compression, serve.MinISR, serve.FetchMaxBytes = "producer", 1, 55<<20
 	serve.Groups = group.Settings{MinSessionTimeoutMs: 6000, MaxSessionTimeoutMs: 1_800_000,
-		NewMemberTimeoutMs: 300_000,
-		EmptyRetentionMs:   600_000, MaxGroups: 10_000, MaxMembers: 1000, MaxOffsetMetadataBytes: 4096,
+		NewMemberTimeoutMs: 300_000, ConsumerSessionTimeoutMs: 45_000, ConsumerHeartbeatIntervalMs: 5000,
+		EmptyRetentionMs: 600_000, MaxGroups: 10_000, MaxMembers: 1000, MaxOffsetMetadataBytes: 4096,
 		MaxGroupBytes: 4 << 20, MaxBytes: 128 << 20}
 	serve.Txns = txn.Settings{Version: 2, MaxTimeoutMs: 900_000, IDExpirationMs: 604_800_000,
 		MaxIDs: 10_000, MaxBytes: 32 << 20}
@@ -209,6 +209,7 @@ func TestKafkaModeHasKafkasDefaults(t *testing.T) {
 	want.BrokerSessionMs, want.BrokerHeartbeatMs = 9000, 2000
 	want.CleanIntervalMs, want.Compaction.MinDirtyRatio = 300_000, 0.5
 	want.Consumers.ResetToLatest, want.Groups.InitialRebalanceDelayMs = true, 3000
+	want.Groups.ConsumerSessionTimeoutMs, want.Groups.ConsumerHeartbeatIntervalMs = 45_000, 5000
 	want.Consumers.Assignor = "range,cooperative-sticky"
 	for typed, messages := range map[string]int64{"": math.MaxInt64, "fsync=off": math.MaxInt64,
 		"fsync=on": 1, "flush.messages=1": 1, "fsync=off flush.messages=7": 7} {
