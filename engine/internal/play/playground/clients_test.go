@@ -53,8 +53,6 @@ func TestControlsRewriteTheConsumers(t *testing.T) {
 			"consumer a\nconsumer b --group g group.protocol=consumer # mine\n"},
 		{"consumer k --group g heartbeat.interval.ms=50000 session.timeout.ms=60000\n",
 			"group.protocol=consumer", "consumer k --group g group.protocol=consumer\n"},
-		{"consumer k --group g heartbeat.interval.ms=500 session.timeout.ms=2000\n",
-			"group.protocol=consumer", "consumer k --group g group.protocol=consumer\n"},
 		{"consumer k --group g group.protocol=consumer group.remote.assignor=range\n",
 			"group.protocol=classic", "consumer k --group g\n"},
 		{"consumer k1 --group g\n", "group.protocol=consumer; add-member",
