@@ -208,3 +208,17 @@ func TestTheHeadlineSaysWhyAConsumerCannotGoOn(t *testing.T) {
 			{ann + "; wait 5s; kill B", "broker B, has gone down", "no other broker has"},
 		})
 }
+
+func TestADroppedMembersLastPollIsNoBacklog(t *testing.T) {
+	for _, protocol := range []string{"classic", "consumer"} {
+		member := " --group cooks max.poll.interval.ms=6s group.protocol=" + protocol
+		script := "config mode=kafka auto.offset.reset=earliest; load 20/s; wait 3s; load 0; " +
+			"consumer ann --rate 1/s" + member + "; wait 5s; consumer bob" + member + "; wait 40s"
+		_, state := finalState(t, script)
+		lead := state["headlines"]["now"].Text("lead")
+		lag := number(state["groups"]["cooks"], "lag")
+		if lag != 0 || strings.Contains(lead, "backlog") || strings.Contains(lead, "Catching up") {
+			t.Errorf("%s: the lag is %d, and the headline is %q", protocol, lag, lead)
+		}
+	}
+}

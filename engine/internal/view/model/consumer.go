@@ -226,7 +226,7 @@ func (m *Model) processed(e event.Processed) {
 		g.seen.add(r)
 		delete(c.stuck, r.Record.Batch.Partition)
 		g.advanceFinished(r.Record.Batch.Partition)
-		g.reach(r.Record.Batch.Partition, r.Offset+1)
+		g.reachByWork(c.Run, r.Record.Batch.Partition, r.Offset+1)
 		g.work[r.Record.Batch.Partition]++
 		c.Totals.add(c.Done[i])
 		if g.Totals.add(c.Done[i]); e.SMS {

@@ -253,14 +253,30 @@ func (m *Model) loadGroups(all []event.Group) {
 }
 
 // progress is how far a group has come in a partition, whatever it has committed.
-type progress struct{ first, before, reached int64 }
+type progress struct {
+	first, before, reached int64
+	backlogStart           int64 // reached, but without the work of a member that has lost the partition
+}
 
 func (g *Group) reach(p *Partition, offset int64) {
 	was, hasStarted := g.progress[p]
 	if !hasStarted {
 		was = progress{first: offset, reached: g.dueFrom(p, offset)}
 	}
-	g.progress[p] = progress{first: min(was.first, offset), before: was.reached, reached: offset}
+	g.progress[p] = progress{first: min(was.first, offset), before: was.reached, reached: offset,
+		backlogStart: offset}
+}
+
+// reachByWork is reach for a consumer that has dealt with a record. A member that the group has
+// dropped still finishes its last poll, which leaves the new owner no more and no less to do.
+func (g *Group) reachByWork(r *Run, p *Partition, offset int64) {
+	backlogStart := g.progress[p].backlogStart
+	g.reach(p, offset)
+	if owner := g.Owners[p.Name]; r.IsMember && owner != nil && owner != r {
+		now := g.progress[p]
+		now.backlogStart = backlogStart
+		g.progress[p] = now
+	}
 }
 
 // Leap returns how far the position that has just been set is ahead of the group's work.

@@ -40,7 +40,7 @@ func (m *Model) processingFailed(p *Partition, e event.ProcessingFailed) {
 	c.Released = []Read{failed}
 	c.Polled = c.Polled[1:]
 	g := c.Group
-	g.reach(p, e.Offset+1)
+	g.reachByWork(c.Run, p, e.Offset+1)
 	history := g.histories[failed.Record]
 	if e.Policy == event.DeadLetterOnError && !history.IsDeadLettered {
 		if !history.isHandled() {

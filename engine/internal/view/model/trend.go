@@ -27,7 +27,7 @@ const PaceSeconds = 10
 // Backlog returns how many readable records the group has yet to process in some partitions.
 func (g *Group) Backlog(partitions ...*Partition) (records int64) {
 	for _, p := range partitions {
-		records += max(p.HighWatermark()-max(g.progress[p].reached, p.Leader.Start), 0)
+		records += max(p.HighWatermark()-max(g.progress[p].backlogStart, p.Leader.Start), 0)
 	}
 	return records
 }

@@ -49,6 +49,9 @@ func (h *Headlines) whyNotMoved(m model.Move) string {
 	switch {
 	case isSilent(awaited):
 		return h.silentMember(awaited)
+	case awaited.Generation < 0 && awaited == m.To:
+		return say("consumer {1} waits for {0}, and has to join the group first",
+			"consumer {1} รอรับ {0} แต่ต้อง join group ให้สำเร็จก่อน")
 	case awaited.Generation < 0:
 		return say("consumer {1} waits for {0} until consumer {2} has joined, or its session expires",
 			"consumer {1} ต้องรอ {0} จนกว่า consumer {2} จะ join สำเร็จหรือหมด session")
