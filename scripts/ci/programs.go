@@ -54,9 +54,10 @@ func (s *session) pythonLint() error {
 		start := []string{filepath.Join(dir, "bin", "python"), "-m", module}
 		return s.show(program(append(start, args...)...))
 	}
+	const testDriver = "scripts/clients/confluent_group.py"
 	runRuff := func(action, flag string) error {
 		return run("ruff", action, flag, "--isolated", "--no-cache", "--line-length=100",
-			"--target-version=py39", programsDir)
+			"--target-version=py39", programsDir, testDriver)
 	}
 	return errors.Join(
 		runRuff("check", "--select=A,B,E,F,I,N,SIM,UP,W"),

@@ -47,9 +47,14 @@ def print_line(line: str) -> None:
 def main() -> None:
     address, group, topic, *pairs = sys.argv[1:]
     settings = dict(pair.split("=", 1) for pair in pairs)
-    consumer = Consumer({
-        "bootstrap.servers": address, "group.id": group, "auto.offset.reset": "earliest",
-        **settings})
+    consumer = Consumer(
+        {
+            "bootstrap.servers": address,
+            "group.id": group,
+            "auto.offset.reset": "earliest",
+            **settings,
+        }
+    )
     stdin_reader = threading.Thread(target=sys.stdin.buffer.raw.read, daemon=True)
     stdin_reader.start()
 

@@ -347,6 +347,7 @@ func wantLostCommitNoticed(r *killRun) {
 	r.join()
 	r.awaitProgress(1, 0)
 	err := r.killBroker(func() {
+		r.change("kill") // a member of the consumer protocol fails if its group has vanished
 		log := filepath.Join(r.dir, "__consumer_offsets-0", "00000000000000000000.log")
 		r.must(os.Truncate(log, 0))
 	})
