@@ -139,7 +139,7 @@ test("columns of any duration add up to the totals, also as the story grows", as
     "wait 20s"]);
   const { startMs, endMs } = whole;
   for (const columnMs of [1000, 5000, 60_000]) {
-    const growing = { startMs, events: [] };
+    const growing = { startMs, story: whole.story, events: [] };
     const series = new Series(growing);
     for (const event of whole.events) {
       growing.events.push(event);
@@ -167,7 +167,7 @@ test("a mark that is reworded stays one mark", async () => {
 test("a sample that is removed leaves the lag of the one before", () => {
   const changes = [["0", { second: 0, lag: 2 }], ["1", { second: 1, lag: 9 }], ["1", null]]
     .map(([id, set]) => ({ table: "samples", id, set }));
-  const series = new Series({ startMs: 0, events: [{ changes }] });
+  const series = new Series({ startMs: 0, story: { setup: [] }, events: [{ changes }] });
   series.catchUp();
   assert.deepEqual(series.columns(0, 2000, 1000).map(({ lag }) => lag), [2, 2]);
 });

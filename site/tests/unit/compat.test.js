@@ -21,12 +21,16 @@ const readJSON = (name) => JSON.parse(readFileSync(join(dist, name), "utf8"));
 
 /**
  * Reports whether a type on one line has the members of a released one. As in any other type, a
- * union may have gained alternatives.
+ * union may have gained alternatives. Their order is TypeScript's, and depends on other types.
  */
 function keepsMembers(current, released) {
-  const members = current.split("; ");
-  return released.split("; ").slice(0, -1)
-    .every((member, i) => members[i] === member || members[i]?.startsWith(`${member} | "`));
+  const membersOf = (line) => line.split("; ").slice(0, -1).map((member) => {
+    const typeStart = member.lastIndexOf(": ") + 2;
+    return { name: member.slice(0, typeStart), types: member.slice(typeStart).split(" | ") };
+  });
+  const members = membersOf(current);
+  return membersOf(released).every(({ name, types }, i) =>
+    members[i]?.name === name && types.every((type) => members[i].types.includes(type)));
 }
 
 /** Fails for each recorded line that features lacks. Additions pass. */

@@ -155,7 +155,7 @@ test("free play has the controls and the views of its own mode", async () => {
   const sorted = (names) => names.split(" ").sort();
   const running = (await freePlay("config mode=kafka replicas=3\nload 1/s\nwait 2s")).attributes;
   assert.deepEqual(sorted(running.controls),
-    sorted(__KLOG_CONTENT__.presets["cluster-groups"].controls));
+    sorted(`${__KLOG_CONTENT__.presets["cluster-groups"].controls} protocol-setting`));
   assert.match(running.views, /cluster/);
   const { controls, views } = (await freePlay("send tea\nwait 1s\ncrash A")).attributes;
   assert.doesNotMatch(`${controls} ${views}`, /run|settings|controller|cluster/);
