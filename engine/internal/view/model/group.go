@@ -255,7 +255,7 @@ func (m *Model) loadGroups(all []event.Group) {
 // progress is how far a group has come in a partition, whatever it has committed.
 type progress struct {
 	first, before, reached int64
-	backlogStart           int64 // reached, but without the work of a member that has lost the partition
+	backlogStart           int64 // reached, without the work of a member that lost the partition
 }
 
 func (g *Group) reach(p *Partition, offset int64) {
