@@ -37,7 +37,7 @@ func TestAConsumerGroupRecordIsReadOnlyIfItIsWhole(t *testing.T) {
 	}
 }
 
-// Whatever is read can be written, and reads the same again.
+// Invariants: whatever is read can be written, and reads the same again.
 func FuzzConsumerGroupRecord(f *testing.F) {
 	for _, r := range consumerGroupRecords {
 		key, value := r.Encode()
