@@ -33,6 +33,18 @@ func randomEdit(r *rand.Rand) string {
 		"leave freeze thaw send drop-ack fetch-wait wait") + " duration=2s min-bytes=500"
 }
 
+// needsWholeAnswer reports whether a press has changed more than the script's last step.
+func needsWholeAnswer(press, before, after string) bool {
+	added, isAppended := strings.CutPrefix(after, before)
+	switch strings.Fields(press)[0] {
+	case "send-bad": // it gives --fail-on to the earlier consumers
+		return !isAppended
+	case "start-producer", "start-group": // with the loads, or with each member
+		return strings.Count(added, "\n") > 1
+	}
+	return false
+}
+
 func TestARunEqualsTheReplayOfItsScript_CI(t *testing.T) {
 	starts := []string{shop, shop + "wait 3s\n", three, "config mode=kafka min.insync.replicas=2\n",
 		three + "config segment.bytes=400 retention.ms=5s\nload 2/s --keys 3\nproducer b\n"}
@@ -45,8 +57,9 @@ func TestARunEqualsTheReplayOfItsScript_CI(t *testing.T) {
 			r := rand.New(rand.NewSource(int64(seed)))
 			p := open(t, starts[seed%len(starts)], nil)
 			for i := 1; i <= 60; i++ {
-				text := randomEdit(r)
-				if got := p.do(text); got.Refusal == "" && got.From == nil {
+				text, before := randomEdit(r), p.Script
+				got := p.do(text)
+				if got.Refusal == "" && got.From == nil && !needsWholeAnswer(text, before, p.Script) {
 					t.Fatalf("%s has a whole answer after\n%s", text, p.Script)
 				}
 				if i%20 == 0 {
