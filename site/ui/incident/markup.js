@@ -130,7 +130,8 @@ const settingsOf = ({ set }) => set.split("\n").flatMap((line) => {
 });
 
 /**
- * Reports whether a choice has !NAME for a setting that another choice makes.
+ * Reports whether a choice has !NAME for a setting that another choice makes. The page decides
+ * this itself, because a reader can choose before the engine has loaded.
  * @type {(choice: Choice, other: Choice) => boolean}
  */
 export const excludes = (choice, other) => settingsOf(choice)
