@@ -55,10 +55,32 @@ function revealStage({ target }) {
     const isAsking = step.querySelector(".guess-skip")?.clientHeight;
     if (isAsking || coverOf(step)) show(step, "nearest");
     if (isAsking) return; // nothing plays yet
+    uncoverChart(step);
     const { top, bottom, height } = stage.getBoundingClientRect();
     if (Math.max(-top, bottom - window.innerHeight) < height / 8) return;
     stage.parentElement?.scrollIntoView({ block: top < 0 ? "start" : "nearest" });
   });
+}
+
+/**
+ * Scrolls a story's chart back out from under its pinned player, as far as the pressed step and
+ * the next one stay in the window. On a phone, making room for a question pushes the chart there.
+ * @param {Element} step
+ */
+function uncoverChart(step) {
+  const player = playerOf(step);
+  const chart = pinnedOf(step)?.shadowRoot?.querySelector(".lanes-box .timeline");
+  if (!player || !chart) return;
+  const covered = player.getBoundingClientRect().bottom - chart.getBoundingClientRect().top;
+  const { bottom } = (step.nextElementSibling ?? step).getBoundingClientRect();
+  const distance = Math.min(covered, window.innerHeight - MARGIN - bottom);
+  if (distance >= 1) scrollSmoothlyBy(-distance);
+}
+
+/** @param {number} top */
+function scrollSmoothlyBy(top) {
+  const isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+  window.scrollBy({ top, behavior: isCalm ? "instant" : "smooth" });
 }
 
 /**
@@ -76,16 +98,14 @@ function followSteps(list) {
     window.addEventListener(type, () => { pressed = null; }, { capture: true, passive: true });
   }
   new ResizeObserver(() => {
+    if (pressed) uncoverChart(pressed); // its question may have folded
     const player = playerOf(list);
     if (!player || !pressed?.querySelector("[data-status=done]")) return;
     const [step, stage] = [pressed.getBoundingClientRect(), player.getBoundingClientRect()];
     const { bottom } = (pressed.nextElementSibling ?? pressed).getBoundingClientRect();
     const ceiling = step.right <= stage.left ? Math.max(stage.top, 0) : stage.height;
     const top = Math.min(bottom + MARGIN - window.innerHeight, step.top - MARGIN - ceiling);
-    const isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
-    if (top > 0 && stage.top >= 0 && stage.top < window.innerHeight) {
-      window.scrollBy({ top, behavior: isCalm ? "instant" : "smooth" });
-    }
+    if (top > 0 && stage.top >= 0 && stage.top < window.innerHeight) scrollSmoothlyBy(top);
   }).observe(list);
 }
 

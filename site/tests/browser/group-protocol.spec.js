@@ -25,6 +25,24 @@ test("a switch replays the busy kitchen with either protocol @smoke", async ({ p
   await expect(sentence("kitchen 1 never stops")).toHaveCount(0);
 });
 
+test("on a phone, the chart comes back into view after the guess", async ({ page, site }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`${site.url}en/10-groups.html#kip-848`);
+  const { element, list } = guideOf(page, "golden-busy-member-classic");
+  const coveredHeight = async () => {
+    const player = await element.locator(".player-box").boundingBox();
+    const chart = await element.locator(".timeline").boundingBox();
+    return player.y + player.height - chart.y;
+  };
+
+  await list.getByRole("button", { name: "Kitchen 2 gets stuck" }).click();
+  await expect.poll(coveredHeight).toBeGreaterThan(20);
+  await list.getByRole("button", { name: "Nobody" }).click();
+  await expect.poll(coveredHeight).toBeLessThan(2);
+  await expect(list.getByRole("button", { name: "Kitchen 2 finishes" })).toBeInViewport();
+});
+
 test("in an incident, the consumer protocol undoes a classic setting", async ({ page, site }) => {
   await page.goto(`${site.url}en/on-call-stalled-kitchens.html`);
   const timeout = page.getByRole("combobox", { name: "session.timeout.ms" });
