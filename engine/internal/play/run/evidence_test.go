@@ -38,6 +38,23 @@ func TestMetricsShowAnOutageAndItsEnd(t *testing.T) {
 	}
 }
 
+func TestEachJoinAndLeaveIsOneRebalanceInEitherProtocol(t *testing.T) {
+	for _, protocol := range []string{"classic", "consumer"} {
+		member := " --group g group.protocol=" + protocol
+		script := []string{
+			"config mode=kafka partitions=4",
+			"consumer ann" + member, "wait 15s",
+			"consumer bob" + member, "wait 15s",
+			"leave ann", "wait 15s",
+		}
+		_, history := evidenceOf(storyOf(t, playWithEvidence(script)))
+		counts := history["rebalances/g"]
+		if counts[13] != 1 || counts[28] != 2 || counts[43] != 3 {
+			t.Errorf("%s: got %v, want one more every 15 seconds", protocol, counts)
+		}
+	}
+}
+
 func TestAStoryHasEvidenceOnlyOnRequest(t *testing.T) {
 	for _, hasEvidence := range []bool{false, true} {
 		s := Play([]byte("config mode=kafka"), Options{JSON: true, Story: true, Evidence: hasEvidence})
