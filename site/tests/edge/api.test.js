@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { englishGolden, examples } from "../support/scenarios.js";
-import { start, until } from "./edge.js";
+import { fetchUnpooled, start, until } from "./edge.js";
 
 /** @type {Awaited<ReturnType<typeof start>>} */
 let edge;
@@ -17,7 +17,7 @@ after(() => edge?.stop());
  * @param {string} path
  * @param {RequestInit} [init]
  */
-const ask = (path, init) => fetch(edge.origin + path, { redirect: "manual", ...init,
+const ask = (path, init) => fetchUnpooled(edge.origin + path, { redirect: "manual", ...init,
   headers: { "accept-encoding": "identity", ...init?.headers } });
 
 /** @param {string} name */

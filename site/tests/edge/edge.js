@@ -39,6 +39,15 @@ export default { fetch(request, env, context) {
 `;
 
 /**
+ * Like fetch, but never reuses a connection. The runtime closes one without notice after slow
+ * answers, or if it did not read the body, and the next request on it then fails.
+ * @param {string} url
+ * @param {RequestInit} [init]
+ */
+export const fetchUnpooled = (url, init) =>
+  fetch(url, { ...init, headers: { connection: "close", ...init?.headers } });
+
+/**
  * Starts one of the build's workers: ours, the library's alone, or ours with that one's program,
  * which breaks when it is asked to.
  * @param {"worker" | "bare" | "broken"} [name]
@@ -59,7 +68,7 @@ export async function start(name = "worker") {
   return {
     origin,
     /** @returns {Promise<{ made: number, live: number, lastBytes: number }>} */
-    counts: async () => (await fetch(`${origin}/test/counts`)).json(),
+    counts: async () => (await fetchUnpooled(`${origin}/test/counts`)).json(),
     memory,
     stop: () => runtime.dispose(),
   };

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { setTimeout as wait } from "node:timers/promises";
 import { after, before, test } from "node:test";
 
-import { start, until } from "./edge.js";
+import { fetchUnpooled, start, until } from "./edge.js";
 
 /** @type {Awaited<ReturnType<typeof start>>} */
 let bare;
@@ -36,7 +36,7 @@ async function leftBy(asked) {
  * @param {string} path
  * @param {RequestInit} [init]
  */
-const ask = (path, init) => fetch(bare.origin + path,
+const ask = (path, init) => fetchUnpooled(bare.origin + path,
   { ...init, signal: AbortSignal.timeout(PATIENCE_MS) });
 
 test("an answer that is read to its end leaves nothing", async () => {
@@ -72,12 +72,12 @@ test("fault: a panic is no answer", async () => {
 test("with our entry a program that ends is a problem", async () => {
   const broken = await start("broken");
   try {
-    const answer = await fetch(`${broken.origin}/v1/panic`);
+    const answer = await fetchUnpooled(`${broken.origin}/v1/panic`);
     assert.equal(answer.status, 500);
     assert.equal(answer.headers.get("content-type"), "application/problem+json");
     const { reason, status } = await answer.json();
     assert.deepEqual({ reason, status }, { reason: "panic", status: 500 });
-    const next = await fetch(`${broken.origin}/v1/hello`);
+    const next = await fetchUnpooled(`${broken.origin}/v1/hello`);
     assert.equal(await next.text(), "hello");
     await until(async () => (await broken.counts()).live === 0);
   } finally {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { connect } from "node:net";
 import { after, before, test } from "node:test";
 
-import { start, until } from "./edge.js";
+import { fetchUnpooled, start, until } from "./edge.js";
 
 /** @type {Awaited<ReturnType<typeof start>>} */
 let edge;
@@ -12,9 +12,6 @@ before(async () => { edge = await start(); });
 after(() => edge?.stop());
 
 const noneLives = async () => (await edge.counts()).live === 0;
-
-/** The runtime closes a connection whose body it did not read, so the client must not reuse it. */
-const CLOSE = { connection: "close" };
 
 /** One request of each kind; the number says which. @param {number} i */
 async function one(i) {
@@ -25,14 +22,14 @@ async function one(i) {
     ["/v1/demos/recovery", { method: "HEAD" }],
     ["/v1/demos/dedup?pid=x", {}],
     ["/v1/inspect?records", { method: "POST", body: "x".repeat(i) }],
-    ["/v1/demos/dedup", { method: "POST", body: "unread ".repeat(1000), headers: CLOSE }],
+    ["/v1/demos/dedup", { method: "POST", body: "unread ".repeat(1000) }],
     ["/v1/demos", { method: "OPTIONS" }],
     ["/v1/demos/dedup?resend", { signal: gone.signal }], // goes away before there is an answer
     ["/v1/demos/produce", { signal: gone.signal }], // goes away with half an answer read
-    ["/v1/inspect", { method: "POST", body: new Uint8Array(2 ** 20 + 1), headers: CLOSE }],
+    ["/v1/inspect", { method: "POST", body: new Uint8Array(2 ** 20 + 1) }],
   ]);
   const [path, init] = kinds[i % kinds.length] ?? ["/", {}];
-  const answer = fetch(edge.origin + path, init);
+  const answer = fetchUnpooled(edge.origin + path, init);
   if (i % kinds.length === 7) setTimeout(() => gone.abort(), i % 20);
   try {
     const { body } = await answer;
@@ -63,7 +60,7 @@ test("200 mixed requests, some given up: no instance lives on, memory stays what
 test("50 at once are answered, each with its own", { timeout: 300_000 }, async () => {
   const answers = await Promise.all(Array.from({ length: 50 }, async (_, i) => {
     const pid = 1000 + i;
-    const answer = await fetch(`${edge.origin}/v1/demos/dedup?pid=${pid}`,
+    const answer = await fetchUnpooled(`${edge.origin}/v1/demos/dedup?pid=${pid}`,
       { headers: { accept: "application/json" } });
     return (await answer.json()).flags.pid === pid;
   }));
@@ -81,7 +78,7 @@ test("a script is answered or refused within 96 MiB", { timeout: 300_000 }, asyn
     // Mostly garbage: it fits only if the collector runs while the script does.
     [`config replicas=5\n${"send a\n".repeat(9900)}replicate`, 200, /high watermark 9900\n$/],
   ])) {
-    const answer = await fetch(`${edge.origin}/v1/play`, { method: "POST", body });
+    const answer = await fetchUnpooled(`${edge.origin}/v1/play`, { method: "POST", body });
     assert.match(await answer.text(), says);
     assert.equal(answer.status, status);
     await until(noneLives);
@@ -97,5 +94,5 @@ test("a body that breaks off leaves nothing", { timeout: 60_000 }, async () => {
   await new Promise((resolve) => setTimeout(resolve, 300));
   socket.destroy();
   await until(noneLives);
-  assert.equal((await fetch(`${edge.origin}/v1/demos`)).status, 200);
+  assert.equal((await fetchUnpooled(`${edge.origin}/v1/demos`)).status, 200);
 });

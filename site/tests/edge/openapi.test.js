@@ -7,7 +7,7 @@ import { after, before, test } from "node:test";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { Ajv2020 } from "ajv/dist/2020.js";
 
-import { start } from "./edge.js";
+import { fetchUnpooled, start } from "./edge.js";
 
 /** @type {Awaited<ReturnType<typeof start>>} */
 let edge;
@@ -15,7 +15,7 @@ let edge;
 let description;
 before(async () => {
   edge = await start();
-  description = await (await fetch(`${edge.origin}/openapi.json`)).json();
+  description = await (await fetchUnpooled(`${edge.origin}/openapi.json`)).json();
 });
 after(() => edge?.stop());
 
@@ -52,7 +52,7 @@ test("answers and problems have the shapes that it gives", async () => {
     ["Problem", "/v1/inspect", {}],
     ["Problem", "/v1/inspect", { method: "POST", body: new Uint8Array(2 ** 20 + 1) }],
   ])) {
-    const answer = await (await fetch(edge.origin + path, init)).json();
+    const answer = await (await fetchUnpooled(edge.origin + path, init)).json();
     const check = shape(name);
     assert.ok(check(answer), `${path}: ${JSON.stringify(check.errors)}`);
     assert.ok(!check({}), `${name} is the shape of anything`);

@@ -12,7 +12,7 @@ import { chromium } from "@playwright/test";
 import { chromium as settings } from "../../playwright.config.js";
 import { demoOf, demoOn, identical } from "../support/fixture.js";
 import { POLICY } from "../support/policy.js";
-import { built, start } from "./edge.js";
+import { built, fetchUnpooled, start } from "./edge.js";
 
 /** @type {Awaited<ReturnType<typeof start>>} */
 let edge;
@@ -36,7 +36,7 @@ after(async () => {
  * @param {string} path
  * @param {RequestInit} [init]
  */
-const ask = (path, init) => fetch(edge.origin + path, { redirect: "manual", ...init });
+const ask = (path, init) => fetchUnpooled(edge.origin + path, { redirect: "manual", ...init });
 
 /**
  * A page on another origin; gives its address.
