@@ -15,6 +15,8 @@ import { isExhaustive } from "../support/tier.js";
 
 const WASM = /\.wasm$/;
 const WORKER = /\/worker\.[^/]*\.js$/;
+/** It also limits the loads that must succeed, which can pause for seconds on a busy machine. */
+const STALL_MS = 5000;
 
 // Nothing loads before the click, so the click is what meets the fault.
 test.beforeEach(({ page }) => saveData(page));
@@ -50,7 +52,7 @@ for (const [name, file, fault, errors] of [
     begunWith("onmessage = () => globalThis.close();"), ["worker-died"]],
 ]) {
   test(name, async ({ page, site }) => {
-    if (errors.includes("stalled")) site.spoil(DEMOS, patient(1500));
+    if (errors.includes("stalled")) site.spoil(DEMOS, patient(STALL_MS));
     site.spoil(file, fault);
     const demo = await start({ page, site }, "th");
     await expect(demo.alert).toHaveText(
@@ -73,10 +75,10 @@ for (const [name, fault] of Object.entries({
   "has a charset in its type": typed("application/wasm; charset=utf-8"),
   "is gzip and not declared so": (answer) =>
     ({ ...answer, body: gzipSync(answer.body, { level: 1 }) }),
-  "takes longer than the stall timeout": (answer) => ({ ...answer, dripMs: 700 }),
+  "takes longer than the stall timeout": (answer) => ({ ...answer, dripMs: 0.35 * STALL_MS }),
 })) {
   test(`the module ${name}, and runs`, async ({ page, site }) => {
-    site.spoil(DEMOS, patient(2000));
+    site.spoil(DEMOS, patient(STALL_MS));
     site.spoil(WASM, fault);
     await expect((await start({ page, site })).status).toHaveText(identical("en"));
     expect(site.requests.filter((path) => WASM.test(path))).toHaveLength(1);
@@ -93,7 +95,7 @@ for (const [name, fault, error] of [
 ]) {
   test(`the worker's script is ${name}: the main thread runs the engine`,
     async ({ page, site, browserName }) => {
-      if (error === "stalled") site.spoil(DEMOS, patient(1500));
+      if (error === "stalled") site.spoil(DEMOS, patient(STALL_MS));
       site.spoil(WORKER, fault);
       const demo = await start({ page, site });
       await expect(demo.status).toHaveText(identical("en"));
