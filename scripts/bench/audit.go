@@ -39,8 +39,6 @@ func (b *bench) audit() ([]row, error) {
 		return nil, err
 	}
 	one := compared("`klog audit`, two faults", "ms", each[0].ms)
-	one.GoalOfRelease = 1.0 / 3
-	// The release does not search each kind of topic, so it is no measure for this row.
-	many := row{What: "with 50 topics of three kinds", Unit: "ms", Values: each[1].ms[0]}
+	many := compared("with 50 topics of three kinds", "ms", each[1].ms)
 	return []row{one, many.beside("one topic", one.Values, 4)}, nil
 }

@@ -22,7 +22,7 @@ const growthGoal = 12
 // growth compares the cost of some work with that of a tenth of it.
 func (b *bench) growth() ([]row, error) {
 	played, errPlay := b.play(9, []string{script(10_000), script(1000)})
-	joins, errJoin := sample(b.ctx, 15, []int{100, 10}, timeJoin)
+	joins, errJoin := b.join("100", "10")
 	verified, err := b.verify(math.MaxInt32, 200<<20)
 	if err := errors.Join(errPlay, errJoin, err); err != nil {
 		return nil, err
@@ -33,8 +33,8 @@ func (b *bench) growth() ([]row, error) {
 			beside("1,000 commands", short.ms[0], growthGoal),
 		compared("the bytes that they allocate", "MB", long.memory).
 			beside("1,000 commands", short.memory[0], growthGoal),
-		compared("a join in the consumer protocol, with 100 members", "ms", joins.ms[:1]).
-			beside("10 members", joins.ms[1], growthGoal),
+		compared("a join in the consumer protocol, with 100 members", "ms", joins[0].ms).
+			beside("10 members", joins[1].ms[0], growthGoal),
 		compared("verifying 2 GiB, a tenth damaged", "ms", verified[0].ms).
 			beside("200 MiB", verified[1].ms[0], growthGoal),
 	}, nil
@@ -53,6 +53,22 @@ func script(n int) string {
 		lines = append(lines, "roll", "crash", "restart", "wait 30s")
 	}
 	return strings.Join(lines, "\n")
+}
+
+// join times a join in a group of each size, in each source: see the command in joiner/.
+func (b *bench) join(sizes ...string) ([]costs, error) {
+	joiners, err := b.build(nil, "build", "-o", "OUT",
+		filepath.Join(b.root, "scripts", "bench", "joiner", "main.go"))
+	if err != nil {
+		return nil, err
+	}
+	return sampleEach(b.ctx, 15, sizes, joiners, func(size, joiner string) (c cost, _ error) {
+		out, err := b.command(b.dir, joiner, "-members", size).Output()
+		if err == nil {
+			_, err = fmt.Sscan(string(out), &c.ms)
+		}
+		return c, err
+	})
 }
 
 // verify times klog verify on a damaged segment of each size.

@@ -27,8 +27,6 @@ func TestARegressionStandsOutFromAnOpenGoal(t *testing.T) {
 		"a known miss":         {row{Values: one(202), Released: one(202), Goal: 150}, goalOpen},
 		"a miss that grows":    {row{Values: one(230), Released: one(202), Goal: 150}, regression},
 		"growing up to a goal": {row{Values: one(20), Released: one(16), Goal: 20}, onTarget},
-		"a third, not yet":     {row{Values: one(5), Released: one(6), GoalOfRelease: 1.0 / 3}, goalOpen},
-		"a third":              {row{Values: one(1), Released: one(6), GoalOfRelease: 1.0 / 3}, onTarget},
 		"steep, as before":     {row{Values: one(14), Released: one(14), Baseline: tenth(1)}, goalOpen},
 		"linear, but slower":   {row{Values: one(20), Released: one(10), Baseline: tenth(2)}, regression},
 	} {

@@ -7,9 +7,8 @@ import (
 	"slices"
 )
 
-// release is the commit that this tree is compared with. The audit's goals are a part of its times,
-// so review them when it changes.
-const release = "71fd5837"
+// release is the commit that this tree is compared with.
+const release = "32c5113a"
 
 // unpackRelease adds the release to the sources, if the clone has it.
 func (b *bench) unpackRelease() error {

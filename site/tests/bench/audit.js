@@ -9,8 +9,7 @@ auto.offset.reset=earliest
 max.in.flight.requests.per.connection=1`;
 
 const IDLE = ".verdicts[data-state=idle]";
-/** The second selector is for the release that the benchmark compares this page with. */
-const ONE_FAULT_DONE = "progress[data-faults='2'], [data-id=lost] .verdict";
+const ONE_FAULT_DONE = "progress[data-faults='2']";
 
 /** @type {(page: Page, selector: string) => Promise<unknown>} */
 const appears = (page, selector) => page.waitForFunction((within) =>

@@ -18,8 +18,7 @@ import { unaskedBytes } from "./weight.js";
 
 /**
  * As in scripts/bench/results.go.
- * @typedef {{ what: string, unit: string, values: number[], goal?: number,
- *   goalOfRelease?: number }} Row
+ * @typedef {{ what: string, unit: string, values: number[], goal?: number }} Row
  */
 
 const ROUNDS = 15;
@@ -112,8 +111,7 @@ async function audit() {
     () => withColdPage(browser, `${site.url}en/check.html`, auditTimes));
   return [
     { what: "an audit, one fault", unit: "ms", values: rounds.map(({ one }) => one) },
-    { what: "an audit, two faults", unit: "ms", goalOfRelease: 1 / 3,
-      values: rounds.map(({ two }) => two) },
+    { what: "an audit, two faults", unit: "ms", values: rounds.map(({ two }) => two) },
   ];
 }
 
@@ -142,20 +140,18 @@ async function weight() {
  * @param {string} mode
  * @param {string} chapter whose first slider is in that mode
  * @param {number} goal in milliseconds
- * @returns {Promise<Row[]>} none for a site without sliders
+ * @returns {Promise<Row[]>}
  */
 async function slider(mode, chapter, goal) {
   return withColdPage(browser, `${site.url}en/${chapter}.html`, async (page) => {
-    if (await page.locator(".guide-slider").count() === 0) return [];
     const values = await sliderTimes(page);
     return [{ what: `from a slider to its picture, in ${mode}`, unit: "ms", goal, values }];
   });
 }
 
-/** @returns {Promise<Row[]>} none for a site without incidents */
+/** @returns {Promise<Row[]>} */
 async function incidentEvidence() {
   const [first] = await incidentPages(site.url);
-  if (!first) return [];
   const origin = await serve({ packed: false });
   const proxy = await slowProxy(origin.url);
   const rounds = await repeat(SLOW_ROUNDS, () => firstEvidence(browser, proxy.url + first));
@@ -169,14 +165,13 @@ async function incidentEvidence() {
   ];
 }
 
-/** @returns {Promise<Row[]>} none for a site without incidents */
+/** @returns {Promise<Row[]>} */
 async function incidentReplay() {
   const replays = [];
   for (const file of await incidentPages(site.url)) {
     const times = await withColdPage(browser, `${site.url}en/${file}`, replayTimes);
     replays.push(...times.map((ms) => ({ file, ms })));
   }
-  if (replays.length === 0) return [];
   const slowest = replays.reduce((a, b) => b.ms > a.ms ? b : a);
   return [
     { what: `the slowest replay of an incident (\`${slowest.file}\`)`, unit: "ms", goal: 3000,

@@ -1,8 +1,13 @@
+// Command joiner prints the milliseconds that a join takes in a group of the consumer protocol.
+// The benchmark compiles it with this tree's engine and with the last release's, so it uses only
+// the public API.
 package main
 
 import (
 	"errors"
+	"flag"
 	"fmt"
+	"log"
 	"slices"
 	"time"
 
@@ -15,17 +20,29 @@ import (
 
 const partitionsPerMember = 3
 
+func main() {
+	members := flag.Int("members", 10, "the size of the group after the join")
+	flag.Parse()
+	// The first run warms up, or else starting the process would hide how the cost grows.
+	_, errWarmUp := timeJoin(*members)
+	elapsed, err := timeJoin(*members)
+	if err := errors.Join(errWarmUp, err); err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(elapsed.Seconds() * 1000)
+}
+
 // timeJoin returns the time from a member's first heartbeat until a group of the consumer protocol
 // is stable again, with this many members. The broker is in memory, and nobody waits for a timer.
-func timeJoin(members int) (cost, error) {
+func timeJoin(members int) (time.Duration, error) {
 	fsys, err := vfs.NewMemory()
 	if err != nil {
-		return cost{}, err
+		return 0, err
 	}
 	broker, err := kafkaapi.Open(kafkaapi.Config{FS: fsys, Dir: "data",
 		Partitions: int64(members * partitionsPerMember), NowMs: func() int64 { return 1 }})
 	if err != nil {
-		return cost{}, err
+		return 0, err
 	}
 	defer broker.Close()
 	g := &consumerGroup{broker: broker, conn: &kafkaapi.Conn{Host: "localhost", Port: 9092}}
@@ -35,15 +52,15 @@ func timeJoin(members int) (cost, error) {
 		g.join()
 	}
 	const joins = 100
-	totalMs := 0.0
+	var total time.Duration
 	for range joins {
 		start := time.Now()
 		g.join()
-		totalMs += msSince(start)
+		total += time.Since(start)
 		g.checkShares()
 		g.leave()
 	}
-	return cost{ms: totalMs / joins}, g.err
+	return total / joins, g.err
 }
 
 // consumerGroup plays a group's members. After its first error it sends nothing.
