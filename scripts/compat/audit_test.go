@@ -18,8 +18,15 @@ var auditFiles = map[string]string{
 Topic: orders  PartitionCount: 1  ReplicationFactor: 3  Configs: min.insync.replicas=2
 Topic: bills  PartitionCount: 1  ReplicationFactor: 1  Configs: min.insync.replicas=1
 `,
-	"prose.txt": "There is no setting here.\n",
+	"unknown.properties":  "acks=${ACKS}\nreplication.factor=3\nmin.insync.replicas=2\n",
+	"careful.properties":  "acks=all\nreplication.factor=3\nmin.insync.replicas=2\n",
+	"protocol.properties": "group.id=cooks\ngroup.protocol=consumer\nauto.offset.reset=earliest\n",
+	"prose.txt":           "There is no setting here.\n",
 }
+
+// auditClients are the values of --client other than java, spring and librdkafka.
+var auditClients = []string{"spring-cloud-stream", "smallrye", "connect", "sarama", "kafka-go",
+	"franz-go", "kafkajs", "kafka-python", "aiokafka"}
 
 // The record has the audit's exit statuses, defaults, and JSON names and types; cli.txt has its
 // flags. Its counts, scripts and wording may improve, and so may which problems it finds.
@@ -48,12 +55,28 @@ func TestAuditIsCompatible_CI(t *testing.T) {
 		"refused.properties --format json", "prose.txt", "missing", "--help", "--faults 0",
 		"- --faults 4", "- --client other", "- --fail-on other", "- --set acks", "- --lang xx",
 		"- --format xml", "- --no-such-flag",
+		"unknown.properties --faults 1 --fail-on lost",
+		"unknown.properties --faults 1 --fail-on lost --strict --format json",
+		"unknown.properties --faults 1 --fail-on lost --strict --set acks=all",
+		"unknown.properties --faults 1 --strict",
+		"careful.properties --faults 1 --fail-on lost --strict",
+		"careful.properties --faults 1 --fail-on lost --strict --set acks=1",
+		"risky.properties --faults 1 --fail-on lost --strict --set acks=all " +
+			"--set min.insync.replicas=2",
+		"- --faults 1 --fail-on lost", "- --faults 1 --fail-on lost --strict",
+		"careful.properties --faults 0 --fail-on failed",
+		"protocol.properties --faults 0 --format json",
 	} {
 		out, status := k.pipe(t, []byte("acks=all\n"), dir, "audit "+args)
 		f.add("klog audit %s: exit status %d", args, status)
 		if strings.HasSuffix(args, "--format json") {
 			f = append(f, auditFields(t, out)...)
 		}
+	}
+	for _, client := range auditClients {
+		args := "--set acks=all --faults 0 --client " + client
+		_, status := k.run(t, dir, "audit "+args)
+		f.add("klog audit %s: exit status %d", args, status)
 	}
 	requireReleased(t, "audit.txt", f)
 }
@@ -68,13 +91,16 @@ func auditFields(t *testing.T, report []byte) (f facts) {
 	}
 	var parsed struct {
 		Client   string
-		Problems map[string]any
+		Problems map[string]struct{ Group string }
 		Settings map[string]struct{ Source string }
 	}
 	check(t, json.Unmarshal(report, &parsed))
 	f.add("client %s", parsed.Client)
-	for id := range parsed.Problems {
+	for id, problem := range parsed.Problems {
 		f.add("problem %s", id)
+		if problem.Group != "" {
+			f.add("group %s", problem.Group)
+		}
 	}
 	for _, setting := range parsed.Settings {
 		f.add("source %s", setting.Source)

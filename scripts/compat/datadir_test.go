@@ -34,7 +34,7 @@ type retry struct {
 func TestReleasedDataDirectoriesOpenWhole(t *testing.T) {
 	t.Parallel()
 	k := builtKlog(t)
-	if recording != "" {
+	if needsSample(t, "data") {
 		k.recordDataDirectory(t)
 	}
 	var tools facts
@@ -124,10 +124,10 @@ func (k klog) recordDataDirectory(t *testing.T) {
 	time.Sleep(3 * time.Second)
 	b.produce("old.events", 0, plain.of(t, "c=kept"))
 
-	record(t, "data-records.txt", b.consumeAll())
+	writeRecord(t, "data-records.txt", b.consumeAll())
 	b.stop(syscall.SIGKILL)
 	check(t, os.CopyFS(filepath.Join("testdata", recording, "data"), os.DirFS(dir)))
 	data, err := json.MarshalIndent(state, "", "\t")
 	check(t, err)
-	record(t, "data-clients.json", append(data, '\n'))
+	writeRecord(t, "data-clients.json", append(data, '\n'))
 }

@@ -2,7 +2,7 @@
 // command, its broker and its audit, scenarios in both modes, the HTTP API, the make targets and
 // stored directories.
 //
-// Each folder testdata/vN is the record of one release and is never edited; testdata/exceptions
+// Each folder testdata/vN records what one release added, and is never edited; testdata/exceptions
 // corrects wrong results in them. The tests run other programs, so use -count=1. See
 // site/docs/compatibility.md.
 package compat

@@ -36,7 +36,7 @@ func TestFaultRulesAreCompatible(t *testing.T) {
 // acceptedRules lists the APIs that a rule can name, with their filters.
 func acceptedRules() (f facts) {
 	for key := range int16(kmsg.MaxKey + 1) {
-		for _, filter := range []string{"", ",topic=a", ",group=a"} {
+		for _, filter := range []string{"", ",topic=a", ",group=a", ",client=a"} {
 			rule := kmsg.NameForKey(key) + filter + ",drop-request"
 			if new(kafkaapi.Config).AddFault(rule) == nil {
 				f.add("accepts %s", rule)

@@ -43,16 +43,51 @@ func TestGoAPIIsCompatible_CI(t *testing.T) {
 	pkg, err := native.Import(nativeOnly)
 	check(t, err)
 	snapshot.Files = append(snapshot.Files, txtar.File{Name: nativeOnly, Data: declarations(pkg)})
-	record(t, goAPIFile, txtar.Format(&snapshot))
+	if recording != "" {
+		recordAPI(t, snapshot.Files, js)
+	}
 
+	var api []txtar.File
 	for _, path := range recorded(t, goAPIFile) {
 		archive, err := txtar.ParseFile(path)
 		check(t, err)
-		t.Run(recordName(path)+"/js", func(t *testing.T) { compareAPI(t, archive.Files, js, nativeOnly) })
-		t.Run(recordName(path)+"/native", func(t *testing.T) {
-			compareAPI(t, archive.Files, native, jsOnly)
-		})
+		api = withPackages(api, archive.Files)
+		t.Run(recordName(path)+"/js", func(t *testing.T) { compareAPI(t, api, js, nativeOnly) })
+		t.Run(recordName(path)+"/native", func(t *testing.T) { compareAPI(t, api, native, jsOnly) })
 	}
+}
+
+// withPackages returns a release's API, from the previous release's and the packages that changed.
+func withPackages(previous, changed []txtar.File) []txtar.File {
+	unchanged := slices.DeleteFunc(slices.Clone(previous), func(old txtar.File) bool {
+		return slices.ContainsFunc(changed, func(file txtar.File) bool { return file.Name == old.Name })
+	})
+	return append(unchanged, changed...)
+}
+
+// recordAPI records the packages that differ from their last record. An internal package is
+// recorded only if the declarations of a public one need it.
+func recordAPI(t *testing.T, files []txtar.File, dependencies types.Importer) {
+	needed := &released{files, dependencies, map[string]*types.Package{}}
+	for _, file := range files {
+		if !strings.Contains(file.Name, "/internal/") {
+			_, err := needed.Import(file.Name)
+			check(t, err)
+		}
+	}
+	last := map[string]string{}
+	for _, text := range olderRecords(t, goAPIFile) {
+		for _, file := range txtar.Parse([]byte(text)).Files {
+			last[file.Name] = string(file.Data)
+		}
+	}
+	var changed txtar.Archive
+	for _, file := range files {
+		if needed.cache[file.Name] != nil && last[file.Name] != string(file.Data) {
+			changed.Files = append(changed.Files, file)
+		}
+	}
+	writeRecord(t, goAPIFile, txtar.Format(&changed))
 }
 
 func compareAPI(t *testing.T, files []txtar.File, current types.Importer, except string) {
@@ -143,6 +178,9 @@ func declarations(pkg *types.Package) []byte {
 		if c, ok := object.(*types.Const); ok {
 			line, _, _ = strings.Cut(line, " untyped ")
 			line += " = " + literal(c.Val())
+		}
+		if f, ok := object.(*types.Func); ok && f.Signature().TypeParams().Len() > 0 {
+			line += " {}" // the type checker refuses a generic function without a body
 		}
 		lines = append(lines, line)
 		if named, ok := object.Type().(*types.Named); ok && named.Obj() == object {

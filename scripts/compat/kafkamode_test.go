@@ -3,6 +3,7 @@ package compat
 import (
 	"encoding/json"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,12 +20,13 @@ import (
 // kafkaModeTestdata has the test scripts of Kafka mode's clients and brokers.
 const kafkaModeTestdata = "engine/internal/play/kafka/testdata"
 
-// kafkaModeTests are the folders of the test scripts that a release records, each with the prefix
-// that its records get.
-var kafkaModeTests = map[string]string{
+// kafkaModeFolders have the scripts of tests and incidents that a release records. Each has the
+// prefix that its records get.
+var kafkaModeFolders = map[string]string{
 	kafkaModeTestdata:                   "engine",
 	"engine/internal/play/run/testdata": "engine",
 	"scripts/referee/cluster/testdata":  "referee",
+	"site/content/incidents":            "incident",
 }
 
 // A Kafka-mode script keeps its transcripts. Of its story, only the names and types are recorded,
@@ -35,7 +37,13 @@ func TestKafkaModeIsCompatible_CI(t *testing.T) {
 	if recording != "" {
 		all := kafkaModeScripts(t)
 		requireEveryCommand(t, all)
-		for name, script := range all {
+		seen := map[string]bool{} // presets may differ only in their controls
+		for _, name := range slices.Sorted(maps.Keys(all)) {
+			script := all[name]
+			if seen[script] {
+				continue
+			}
+			seen[script] = true
 			record(t, "kafka-mode/"+name+".txtar", k.transcripts(t, []byte(script)))
 		}
 	}
@@ -82,7 +90,7 @@ func kafkaModeScripts(t *testing.T) map[string]string {
 		}
 		add("preset-"+name, p.Script)
 	}
-	for dir, prefix := range kafkaModeTests {
+	for dir, prefix := range kafkaModeFolders {
 		check(t, fs.WalkDir(repo, dir, func(path string, _ fs.DirEntry, err error) error {
 			name, isScript := strings.CutSuffix(filepath.Base(path), ".klog")
 			if err != nil || !isScript {

@@ -35,6 +35,19 @@ var scripts = map[string]string{
 	"oversized":  strings.Repeat("#", 1<<20+1),
 }
 
+// describeScript shows the evidence of step mode, which no scenario of the course does.
+const describeScript = `config replicas=2 partitions=2
+send table1=tea table2=rice
+replicate
+consumer ann --group cooks
+rebalance
+poll
+process
+commit
+describe groups
+describe topics
+`
+
 // transcripts plays a script, and returns the archive of it and its transcripts.
 func (k klog) transcripts(t *testing.T, script []byte) []byte {
 	archive := txtar.Archive{Files: []txtar.File{{Name: "script", Data: script}}}
@@ -68,6 +81,9 @@ func TestScenariosAreCompatible_CI(t *testing.T) {
 		if recording != "" && !preset.InKafkaMode(string(script)) { // see kafkamode_test.go
 			record(t, "scenarios/"+name+".txtar", k.transcripts(t, script))
 		}
+	}
+	if recording != "" {
+		record(t, "scenarios/describe.txtar", k.transcripts(t, []byte(describeScript)))
 	}
 	for _, path := range recorded(t, "scenarios/*") {
 		archive, err := txtar.ParseFile(path)

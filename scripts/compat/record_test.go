@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -15,9 +14,6 @@ import (
 )
 
 const root = "../.."
-
-// recording is the release whose record this run writes, or "".
-var recording = os.Getenv("RECORD_RELEASE")
 
 func check(t *testing.T, err error) {
 	t.Helper()
@@ -39,30 +35,6 @@ func goCommand(t *testing.T, env []string, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-// record writes a file of the release that is being recorded, if any. It never overwrites.
-func record(t *testing.T, name string, data []byte) {
-	t.Helper()
-	if recording == "" {
-		return
-	}
-	path := filepath.Join("testdata", recording, name)
-	if _, err := os.Stat(path); err == nil {
-		t.Fatalf("%s exists: the record of a release never changes", path)
-	}
-	check(t, os.MkdirAll(filepath.Dir(path), 0o755))
-	check(t, os.WriteFile(path, data, 0o644))
-}
-
-// recorded returns the path of name in every release that has it.
-func recorded(t *testing.T, name string) []string {
-	t.Helper()
-	paths, err := filepath.Glob(filepath.Join("testdata", "v*", name))
-	if len(paths) == 0 {
-		t.Fatalf("no release has %s (%v)", name, err)
-	}
-	return paths
-}
-
 // facts are the lines of a record.
 type facts []string
 
@@ -73,7 +45,7 @@ func requireReleased(t *testing.T, name string, features []string) {
 	t.Helper()
 	slices.Sort(features)
 	features = slices.Compact(features)
-	record(t, name, []byte(strings.Join(features, "\n")+"\n"))
+	recordLines(t, name, features)
 	for _, path := range recorded(t, name) {
 		released, corrected := readRecord(t, path)
 		for _, problem := range lostFeatures(released, corrected, features) {

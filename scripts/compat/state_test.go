@@ -26,7 +26,7 @@ type stateClients struct {
 func TestReleasedTopicsGroupsAndTransactionsSurvive(t *testing.T) {
 	t.Parallel()
 	k := builtKlog(t)
-	if recording != "" {
+	if needsSample(t, "state") {
 		k.recordStateDirectory(t)
 	}
 	var f facts
@@ -141,7 +141,7 @@ func (k klog) recordStateDirectory(t *testing.T) {
 	check(t, os.CopyFS(filepath.Join("testdata", recording, "state"), os.DirFS(dir)))
 	data, err := json.MarshalIndent(clients, "", "\t")
 	check(t, err)
-	record(t, "state-clients.json", append(data, '\n'))
+	writeRecord(t, "state-clients.json", append(data, '\n'))
 }
 
 // fillTopics deletes a topic, and the records of orders-0 up to the middle of its second segment.

@@ -14,7 +14,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 )
 
-// storyNames lists the kinds, tables, fields, settings and commands in a release's stories.
+// storyNames lists the kinds, tables, fields, settings and commands that a release's stories add.
 const storyNames = "story-names.txt"
 
 type object = map[string]any
@@ -27,16 +27,26 @@ func (k klog) requireStories(t *testing.T) {
 		for name, story := range k.stories(t, filepath.Join("testdata", recording)) {
 			record(t, name, outlineOf(t, story, collect))
 		}
-		record(t, storyNames, []byte(strings.Join(slices.Sorted(maps.Keys(names)), "\n")+"\n"))
+		recordLines(t, storyNames, slices.Sorted(maps.Keys(names)))
 	}
 	var fields []string
-	for _, path := range recorded(t, storyNames) {
-		text, err := os.ReadFile(path)
-		check(t, err)
-		names := strings.Split(string(text), "\n")
-		isReleased := func(name string) bool { return slices.Contains(names, name) }
-		for name, story := range k.stories(t, filepath.Dir(path)) {
-			requireEqual(t, filepath.Join(filepath.Dir(path), name), outlineOf(t, story, isReleased))
+	released := map[string]bool{}
+	isReleased := func(name string) bool { return released[name] }
+	for _, folder := range recorded(t, "stories") {
+		release := filepath.Dir(folder)
+		if path := filepath.Join(release, storyNames); exists(path) {
+			text, err := os.ReadFile(path)
+			check(t, err)
+			for _, name := range splitLines(string(text)) {
+				released[name] = true
+			}
+		}
+		for name, story := range k.stories(t, release) {
+			path := filepath.Join(release, name)
+			if !exists(path) && len(versionsOf(t, name)) > 0 { // an older release has this story
+				continue
+			}
+			requireEqual(t, path, outlineOf(t, story, isReleased))
 			fields = append(fields, jsonFields(t, "story", story)...)
 		}
 	}

@@ -3,55 +3,15 @@
 
 import { expect } from "@playwright/test";
 
-import { EXAMPLES } from "../../js/audit/examples.js";
+import {
+  guessesOn, lessonsOn, openPlace, pagesWithGuesses, restoreStorage, settingsLinkOn,
+} from "../support/compat.js";
 import { built, marked } from "../support/deploy.js";
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
 import { PARTS, cachesOf, footOf, isSaved, test } from "../support/offline.js";
-import { pagesWith } from "../support/pages.js";
 import { openLesson, openPlayground, playgroundOf } from "../support/playground.js";
-import { record, recorded, recording } from "../support/releases.js";
-
-const toJSON = (value) => `${JSON.stringify(value, null, 2)}\n`;
-const storageOf = (page) => page.evaluate(() => ({ ...localStorage }));
-
-async function restoreStorage({ page, site }, storage) {
-  await page.goto(site.url);
-  await page.evaluate((items) => void Object.assign(localStorage, items), storage);
-}
-
-/** Returns the sorted pages of the route's lessons, or of those with a mark. */
-const lessonsOn = (page, mark = "") =>
-  page.getByRole("navigation", { name: text("en", "page.route") }).getByRole("link", { name: mark })
-    .evaluateAll((links) => links.map((link) => link.getAttribute("href")).sort());
-
-/** Opens the playground that a selector finds on a page of the site, or in an author's HTML. */
-async function openPlace({ page, site }, { path, html, selector }) {
-  if (html) await openLesson({ page, site }, html);
-  else await page.goto(site.url + path);
-  const element = page.locator(selector);
-  await element.scrollIntoViewIfNeeded();
-  const play = playgroundOf(element, html || path.startsWith("en/") ? "en" : "th");
-  await element.locator(".boxes").waitFor({ state: "attached" });
-  const isScriptInMenu = await play.button("lesson.menu").count() > await play.script.count();
-  if (isScriptInMenu) await play.choose("play.script");
-  return play;
-}
-
-/** Returns the guesses of the guides on the open page: where each is, and its right choice. */
-const guessesOn = (page) => page.locator("klog-playground[data-guide]").evaluateAll((players) =>
-  players.flatMap((player) => JSON.parse(player.dataset.guide).steps
-    .flatMap(({ guess }, step) => guess ? { ...guess, player: player.id, step } : [])));
-
-/** Returns the paths of the English pages that ask for a guess. */
-const pagesWithGuesses = () => pagesWith('class="guess"')
-  .filter(({ lang }) => lang === "en").map(({ path }) => path);
-
-/** Returns the link that "Check my settings" offers for the values that it has read. */
-async function settingsLinkOn(page) {
-  await page.getByText(text("en", "audit.share")).click();
-  return page.getByLabel(text("en", "audit.link"), { exact: true }).inputValue();
-}
+import { recorded } from "../support/releases.js";
 
 for (const { release, text: json } of recorded("local-storage.json")) {
   const tag = release === "v1" ? "@smoke" : [];
@@ -154,6 +114,7 @@ for (const { release, text: json } of recorded("guesses.json")) {
     expect(remembered).toEqual(expect.arrayContaining(ids));
   });
 
+  if (!author) continue;
   test(`an author's lesson remembers the guess and the help saved by ${release}`,
     async ({ page, site }) => {
       await restoreStorage({ page, site }, storage);
@@ -201,6 +162,41 @@ for (const { release, text: html } of recorded("slides.html")) {
   });
 }
 
+for (const { release, text: html } of recorded("slider.html")) {
+  test(`a slider written for ${release} plays its values`, async ({ page, site }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    const { element } = await openLesson({ page, site }, html);
+    const slider = element.getByRole("slider", { name: "Tea" });
+    const commands = () => element.evaluate(({ result }) => result?.steps.map((s) => s.command));
+    const visible = (words) => element.getByText(words).filter({ visible: true });
+    await expect(slider).toHaveAttribute("aria-valuetext", "2 cups");
+    await slider.press("ArrowRight");
+    await expect.poll(commands).toEqual(["producer till", "wait 4s",
+      "send tea1", "send tea2", "send tea3", "send tea4", "fetch 0"]);
+    await expect(visible("The log has 4 records.")).not.toHaveCount(0);
+    await slider.press("Home");
+    await expect.poll(commands).toEqual(["producer till", "wait 1s", "send tea1", "fetch 0"]);
+    await expect(visible("The log has one record.")).not.toHaveCount(0);
+  });
+}
+
+for (const { release, text: html } of recorded("evidence.html")) {
+  test(`a lesson written for ${release} shows its evidence`, async ({ page, site }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    const { element, t } = await openLesson({ page, site }, html);
+    await element.getByRole("slider", { name: t("player.clock") }).press("End");
+    for (const [tab, content] of Object.entries({
+      logs: "NotEnoughReplicasException",
+      groups: "Stable",
+      topics: "__consumer_offsets",
+      charts: t("evidence.chart.under-replicated"),
+    })) {
+      await element.getByRole("tab", { name: t(`evidence.tab.${tab}`) }).click();
+      await expect(element.getByRole("tabpanel")).toContainText(content);
+    }
+  });
+}
+
 test("the playground accepts every released control, view and preset", async ({ page, site }) => {
   const lines = new Set(recorded("playground.txt").flatMap((file) => file.text.match(/.+/g)));
   const all = (name) => [...lines].flatMap((line) => line.split(`${name}=`)[1] ?? []);
@@ -243,132 +239,5 @@ for (const { release, text: worker } of recorded("sw.js.txt")) {
     await expect(page.getByText("old build")).toBeHidden();
     await isSaved(page, "en", built(), parts);
     await expect.poll(countCaches).toBe(1);
-  });
-}
-
-if (recording) {
-  test("@record the service worker, if it has changed", () => {
-    const worker = String(built().get("sw.js")).replace(/.*\n/, ""); // without its list of files
-    if (recorded("sw.js.txt").every((file) => file.text !== worker)) record("sw.js.txt", worker);
-  });
-
-  test("@record every right answer, and a guess for every prediction", async ({ page, site }) => {
-    for (const { path, html } of pagesWith('class="quiz"').filter(({ lang }) => lang === "en")) {
-      await page.goto(site.url + path);
-      for (const [section, id] of html.matchAll(/<section class="quiz" id="(.+?)".+?<\/ol>/gs)) {
-        const quiz = page.locator(`#${id}`);
-        await quiz.getByRole("radio").nth(section.match(/(?<=data-right=")\w+/g).indexOf("true"))
-          .check();
-        await quiz.getByRole("button").click();
-        await expect(quiz.getByRole("status")).toContainText(text("en", "quiz.right"));
-      }
-      for (const predict of await page.locator("section.predict").all()) {
-        const guess = predict.getByLabel(text("en", "predict.guess"));
-        await guess.fill("42");
-        await guess.press("Enter");
-        await expect(predict.locator(".predict-value")).toBeVisible();
-      }
-    }
-    record("local-storage.json", toJSON(await storageOf(page)));
-  });
-
-  test("@record the route with every lesson solved", async ({ page, site }) => {
-    await page.goto(`${site.url}en/`);
-    const solved = await lessonsOn(page);
-    for (const name of solved) {
-      const { element, script } = await openPlace({ page, site },
-        { path: `en/${name}`, selector: "klog-playground[solution] >> nth=0" });
-      await element.evaluate((host) => Object.assign(host, { views: "script" }).run());
-      await script.fill(await element.getAttribute("solution"));
-      await expect(element).toHaveJSProperty("state", "solved");
-    }
-    record("route.json", toJSON({ storage: await storageOf(page), solved }));
-  });
-
-  test("@record saved scripts and a share link", async ({ page, site }) => {
-    const html = `<klog-playground id="mine">send tea</klog-playground>
-      <klog-playground goal="expect log-end=2">send rice</klog-playground>
-      <klog-playground setup="producer till" commands="send">send soup</klog-playground>`;
-    const saved = [
-      { path: "en/playground.html", selector: "#playground-full" },
-      { path: "03-produce.html", selector: "#playground-exercise-produce" },
-      { html, selector: "#mine" },
-      { html, selector: "[goal]" },
-      { html, selector: "[setup]" },
-    ].map((place, i) => ({ ...place,
-      script: `# script ${i + 1}\nsend "ข้าวซอย" table${i}=tea\n` }));
-    for (const place of saved) {
-      await (await openPlace({ page, site }, place)).script.fill(place.script);
-    }
-    const storage = await storageOf(page);
-
-    const script = 'send "ข้าว ซอย" "???>>>~~~" --drop ack\nresend\n'; // needs - and _ in base64url
-    const play = await openPlace({ page, site }, saved[0]);
-    await play.script.fill(script);
-    await play.open("play.share");
-    const link = await page.getByLabel(play.t("play.link"), { exact: true }).inputValue();
-    const shared = { ...saved[0], path: link.slice(site.url.length), script };
-    record("scripts.json", toJSON({ storage, saved, shared }));
-  });
-
-  test("@record a script in each mode of the playground page", async ({ page, site }) => {
-    const scripts = { steps: "send tea\n", kafka: "config mode=kafka\nsend rice\nwait 1s\n" };
-    const { element, script } = await openPlayground(page, `${site.url}en/playground.html`);
-    for (const each of Object.values(scripts)) {
-      await script.fill(each);
-      await expect.poll(() => element.evaluate(({ result }) => result?.script)).toBe(each);
-    }
-    const example = "en/playground.html#example=leader-killed";
-    record("modes.json", toJSON({ storage: await storageOf(page), scripts, example }));
-  });
-
-  test("@record every right guess, and an author's guess and help", async ({ page, site }) => {
-    const ids = [];
-    for (const path of pagesWithGuesses()) {
-      await page.goto(site.url + path);
-      for (const { id, player, step, right } of await guessesOn(page)) {
-        // A choice is hidden until the steps before it have played, but is saved at once.
-        const item = guideOf(page, player).list.locator("> li").nth(step);
-        await item.locator(".guess-choices button").nth(right).dispatchEvent("click");
-        ids.push(id);
-      }
-    }
-
-    const html = `<klog-playground id="guess" setup="send tea --drop ack">
-        <p slot="step" data-run="resend"><b>Retry</b> <span slot="question">How many?</span>
-          <span slot="choice" data-expect="expect log=tea,tea">Two</span>
-          <span slot="choice">One</span> It looks new.</p>
-      </klog-playground>
-      <klog-playground id="help" goal="expect log=tea" solution="send tea">
-        <p slot="hint">Send it.</p>
-      </klog-playground>`;
-    await openLesson({ page, site }, html);
-    for (const name of [/^One/, "Hint", "Show solution"]) {
-      await page.getByRole("button", { name }).click();
-    }
-    const lessons = {
-      guess: { guesses: [{ step: 1, choice: 2, correct: false }] },
-      help: { hintsOpened: 1, solutionShown: true },
-    };
-    const author = { html, lessons };
-    record("guesses.json", toJSON({ storage: await storageOf(page), ids, author }));
-  });
-
-  test("@record links to settings", async ({ page, site }) => {
-    const everySetting = `acks=1 enable.idempotence=false retries=3 linger.ms=20
-      max.in.flight.requests.per.connection=2 request.timeout.ms=5000 delivery.timeout.ms=60000
-      retry.backoff.ms=50 replication.factor=2 min.insync.replicas=2 flush.messages=1
-      unclean.leader.election.enable=true eligible.leader.replicas.version=0
-      replica.lag.time.max.ms=10000 broker.session.timeout.ms=6000 enable.auto.commit=true
-      auto.commit.interval.ms=1000 auto.offset.reset=earliest max.poll.records=10
-      max.poll.interval.ms=60000 session.timeout.ms=10000 heartbeat.interval.ms=1000
-      consumer.commits=before-work`.replace(/\s+/g, "\n");
-    const links = [];
-    for (const settings of [...Object.values(EXAMPLES), everySetting, "acks=${ACKS}"]) {
-      await page.goto(`${site.url}en/check.html`);
-      await page.locator("#paste").fill(settings);
-      links.push((await settingsLinkOn(page)).slice(site.url.length));
-    }
-    record("settings-links.json", toJSON(links));
   });
 }

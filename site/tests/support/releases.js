@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { isDeepStrictEqual } from "node:util";
 
 const fixtures = fileURLToPath(new URL("../fixtures/", import.meta.url));
 
@@ -10,12 +11,32 @@ const fixtures = fileURLToPath(new URL("../fixtures/", import.meta.url));
 export const recording = process.env.RECORD_RELEASE;
 
 /**
- * Writes a file of the release that is being recorded, if any. It never overwrites.
+ * Returns the items that the release being recorded adds to the older records of a file. It returns
+ * none if no release is being recorded.
+ * @template T
+ * @param {string} name
+ * @param {T[]} items
+ * @param {(text: string) => T[]} itemsOf lists the items of a record
+ */
+export function newItems(name, items, itemsOf) {
+  if (!recording) return [];
+  const older = recorded(name).filter(({ release }) => release !== recording)
+    .flatMap(({ text }) => itemsOf(text));
+  return items.filter((item) => !older.some((each) => isDeepStrictEqual(each, item)));
+}
+
+/** @type {<T>(name: string, item: T, itemsOf: (text: string) => T[]) => boolean} */
+export const isNew = (name, item, itemsOf) => newItems(name, [item], itemsOf).length > 0;
+
+/**
+ * Writes a file of the release that is being recorded, unless an older record has the same file.
+ * It never overwrites.
  * @param {string} name
  * @param {string} text
  */
 export function record(name, text) {
-  if (!recording) return;
+  const parse = name.endsWith(".json") ? JSON.parse : String;
+  if (!isNew(name, parse(text), (older) => [parse(older)])) return;
   mkdirSync(join(fixtures, recording), { recursive: true });
   writeFileSync(join(fixtures, recording, name), text, { flag: "wx" });
 }

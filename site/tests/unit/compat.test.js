@@ -1,5 +1,5 @@
 // What was released of the site and the npm package is still in the build. Each folder in
-// fixtures/ is the record of one release and is never edited. See site/docs/compatibility.md.
+// fixtures/ records what one release added, and is never edited. See site/docs/compatibility.md.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -14,7 +14,7 @@ import { ts } from "@custom-elements-manifest/analyzer";
 import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";
 import { pages } from "../support/pages.js";
-import { record, recorded } from "../support/releases.js";
+import { newItems, record, recorded } from "../support/releases.js";
 import { ciTest } from "../support/tier.js";
 
 const readJSON = (name) => JSON.parse(readFileSync(join(dist, name), "utf8"));
@@ -33,10 +33,16 @@ function keepsMembers(current, released) {
     members[i]?.name === name && types.every((type) => members[i].types.includes(type)));
 }
 
-/** Fails for each recorded line that features lacks. Additions pass. */
-function requireReleased(name, features) {
+/**
+ * Fails for each recorded line that features lacks. Additions pass.
+ * @param {string} name
+ * @param {string[]} features
+ * @param {(line: string) => boolean} isPublic reports whether a new record may have a line
+ */
+function requireReleased(name, features, isPublic = () => true) {
   const current = new Set(features);
-  record(name, `${[...current].sort().join("\n")}\n`);
+  const added = newItems(name, [...current].filter(isPublic).sort(), (text) => text.split("\n"));
+  if (added.length > 0) record(name, `${added.join("\n")}\n`);
   // A Partial type or an intersection is on one line, and so are members added at its end.
   const isKept = (line) => current.has(line) || /(: Partial<| & )\{.*; \}>?$/.test(line)
     && [...current].some((each) => keepsMembers(each, line));
@@ -52,7 +58,9 @@ ciTest("file names, page URLs and anchors", () => {
   const anchors = pages.flatMap(({ file, html }) =>
     [...html.matchAll(/<(?!(?:input|p|figcaption|pattern)\b)\w+[^>]* id="([^"]+)"/g)]
       .map(([, id]) => `${file}#${id}`));
-  requireReleased("urls.txt", [...files, ...anchors]);
+  // Nor are the ids of a page's JSON, although older records have some of them.
+  const isPublic = (url) => !/#page-(data|messages)$/.test(url);
+  requireReleased("urls.txt", [...files, ...anchors], isPublic);
 });
 
 test("package exports and the elements' manifest", () => {
@@ -100,8 +108,11 @@ test("a released preset keeps its script, goal, controls and views", () => {
     const { setup, script, goal, controls, views } = now[name];
     return { script: setup ? [...setup, ...script ?? []] : script, goal, controls, views };
   };
-  const rows = Object.keys(now).map((name) => `  "${name}": ${JSON.stringify(bundled(name))}`);
-  record("presets.json", `{\n${rows.join(",\n")}\n}\n`);
+  const rowOf = ([name, preset]) => `  "${name}": ${JSON.stringify(preset)}`;
+  const allRows = Object.keys(now).map((name) => rowOf([name, bundled(name)]));
+  const rows = newItems("presets.json", allRows,
+    (text) => Object.entries(JSON.parse(text)).map(rowOf));
+  if (rows.length > 0) record("presets.json", `{\n${rows.join(",\n")}\n}\n`);
   const changed = recorded("presets.json").flatMap(({ release, text }) =>
     Object.entries(JSON.parse(text)).flatMap(([name, preset]) => Object.entries(bundled(name))
       .filter(([field, value]) => !isDeepStrictEqual(value, preset[field]))
@@ -211,7 +222,8 @@ ciTest("kaen-log play and kaen-log check", () => {
   };
   const run = (line) => runCommand(cwd, line);
   const playground = (attributes) => `<klog-playground ${attributes}></klog-playground>\n`;
-  for (const name of ["lesson.html", "slides.html"]) {
+  for (const name of ["lesson.html", "slides.html", "slider.html", "evidence.html",
+    "incident.html"]) {
     for (const { release, text } of recorded(name)) write(`right/${release}-${name}`, text);
   }
   for (const [name, text] of Object.entries({
@@ -228,6 +240,8 @@ ciTest("kaen-log play and kaen-log check", () => {
     "wrong/golden.th.txt": "> send rice\n",
     "wrong/fence.md": "```klog\ntear 1\n```\n",
     "wrong/solution.html": playground('goal="expect log=tea" solution="send rice"'),
+    "unsolvable.html": recorded("incident.html")[0].text.replace("=190..999", "=900..999"),
+    "wrong-note.html": recorded("slider.html")[0].text.replace("log=tea1", "log=rice"),
     ...Object.fromEntries(["md", "markdown", "mdx", "html", "htm", "vue"]
       .map((ending) => [`wrong/preset.${ending}`, playground('preset="no-such-preset"')])),
   })) write(name, text);
@@ -237,7 +251,7 @@ ciTest("kaen-log play and kaen-log check", () => {
     "play wrong/syntax.klog", "play missing", "play files/tea.klog --check right/rice.txt",
     "play slip.klog --format json --story --goal roll", "play slip.klog --format mermaid",
     "check right --strict --root files", "check wrong", "check slip.klog",
-    "check slip.klog --strict", "check missing",
+    "check slip.klog --strict", "check missing", "check unsolvable.html", "check wrong-note.html",
   ].flatMap((line) => {
     const { status, stdout, stderr } = run(line);
     const places = stderr.match(/^wrong\/[\w.]+:\d+/gm) ?? [];
@@ -253,6 +267,8 @@ ciTest("kaen-log render", () => {
   const cwd = makeFolder();
   for (const [name, text] of Object.entries({
     "slides.html": recorded("slides.html")[0].text,
+    "incident.html": recorded("incident.html")[0].text,
+    "slider.html": recorded("slider.html")[0].text,
     "kafka.klog": "config mode=kafka replicas=3\nload 3/s\nwait 5s",
     "failing.klog": "send tea\nexpect log=rice",
     "syntax.klog": "no-such-command",
@@ -262,7 +278,8 @@ ciTest("kaen-log render", () => {
   requireReleased("render.txt", [
     "- --view stage --lang th", "- --view timeline --step 1", "kafka.klog --view cluster",
     "slides.html#slide --step 0", "slides.html#2", "slides.html", "- --step 2", "- --view other",
-    "failing.klog", "syntax.klog", "empty.klog", "missing", "--help",
+    "failing.klog", "syntax.klog", "empty.klog", "missing", "--help", "incident.html",
+    "slider.html",
   ].map((line) => {
     const { status, stdout } = runCommand(cwd, `render ${line}`);
     const svg = /^<svg [^>]*>/.exec(stdout)?.[0];
