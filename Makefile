@@ -1,4 +1,4 @@
-# Every target is one command that also runs without make. `make help` lists them.
+# `make help` lists the targets. Without make, use `go run ./scripts/NAME` for .build/NAME.
 
 PORT ?= 8080
 OUT ?= dist
@@ -10,11 +10,10 @@ FUZZTIME ?= 10s
 # Some shells leave the ~ in PREFIX=~/dir unexpanded.
 BINDIR = $(DESTDIR)$(patsubst ~%,$(HOME)%,$(PREFIX))/bin
 
-# The site builder and the fast tests take longer to compile than to run, so only the compressor is
-# fully optimised. They use the same flags, because each set of flags has its own entries in Go's
-# build cache. The flags are in the environment so that they also reach the tests that build klog.
+# The site builder, the test runner and the fast tests take longer to compile than to run, so only
+# the compressor is fully optimised. They use the same flags, because each set of flags has its own
+# entries in Go's build cache. The flags reach nothing that is shipped.
 QUICK_FLAGS = -ldflags=-w '-gcflags=all=-l -dwarf=false' -gcflags=kaenlog/scripts/site/archive/...=
-QUICK_GO = CGO_ENABLED=0 GOGC=400 GOFLAGS="$(shell go env GOFLAGS) $(QUICK_FLAGS)" go
 
 .PHONY: help serve build browsers dist edge edge-dev install package quick test test-all test-kafka test-cluster test-groups test-transactions lint bench fuzz fmt clean
 .DEFAULT_GOAL := help
@@ -22,20 +21,24 @@ QUICK_GO = CGO_ENABLED=0 GOGC=400 GOFLAGS="$(shell go env GOFLAGS) $(QUICK_FLAGS
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1|/p' $(MAKEFILE_LIST) | awk -F'|' '{printf "make %-17s %s\n", $$1, $$2}'
 
-# Not `go run`: it does not pass a termination signal on, and the server would stay.
-serve: ## build the site and serve it on 127.0.0.1 (PORT=8080, or the next free port)
-	@test -e .build/site || echo "the first build takes a minute or two, later ones seconds"
-	@$(QUICK_GO) build -o .build/site ./scripts/site
+# Go decides whether these are up to date. They are not started with `go run`, which does not pass
+# a termination signal on.
+.PHONY: .build/site .build/ci
+.build/site .build/ci:
+	@test -e $@ || echo "compiling scripts/$(@F); the first time, Go also compiles its libraries"
+	@CGO_ENABLED=0 GOGC=400 go build $(QUICK_FLAGS) -o .build/ ./scripts/$(@F)
+
+serve: .build/site ## serve the site on 127.0.0.1 while it builds (PORT=8080, or the next free port)
 	@exec .build/site serve -port $(PORT) -out $(OUT)
 
-build: ## build the static site into dist/ (OUT=dist; AT=URL, its public address)
-	@go run ./scripts/site build -out $(OUT) $(if $(AT),-at $(AT))
+build: .build/site ## build the static site into dist/ (OUT=dist; AT=URL, its public address)
+	@.build/site build -out $(OUT) $(if $(AT),-at $(AT))
 
-dist: ## build the site, plus the offline zip and single-file course in dist/downloads/ (OUT, AT)
-	@go run ./scripts/site dist -out $(OUT) $(if $(AT),-at $(AT))
+dist: .build/site ## build the site, plus the offline zip and single-file course in dist/downloads/ (OUT, AT)
+	@.build/site dist -out $(OUT) $(if $(AT),-at $(AT))
 
-edge: ## build the Cloudflare worker (HTTP API and site) into .build/edge/ (AT)
-	@go run ./scripts/site edge $(if $(AT),-at $(AT))
+edge: .build/site ## build the Cloudflare worker (HTTP API and site) into .build/edge/ (AT)
+	@.build/site edge $(if $(AT),-at $(AT))
 
 edge-dev: edge ## run the Cloudflare worker locally with wrangler (PORT; needs Node)
 	@test -e site/node_modules/.bin/wrangler || npm --prefix site ci --no-audit --no-fund
@@ -47,42 +50,42 @@ install: ## install klog into PREFIX/bin (PREFIX=~/.local, DESTDIR)
 	@echo "installed klog in $(BINDIR)"
 
 package: OUT = .build/release
-package: ## write the npm tarball, offline zip, klog archives and checksums to .build/release/ (OUT)
-	@go run ./scripts/site package -out "$(OUT)"
+package: .build/site ## write the npm tarball, offline zip, klog archives and checksums to .build/release/ (OUT)
+	@.build/site package -out "$(OUT)"
 
-quick: ## run the fast tests that are nearest to the files you have edited
-	@$(QUICK_GO) run ./scripts/ci quick
+quick: .build/ci ## run the fast tests that are nearest to the files you have edited
+	@.build/ci quick
 
-test: ## build the product and try each part once in Go, Node and Chromium (.ci/run adds the rest)
-	@$(QUICK_GO) run ./scripts/ci
+test: .build/ci ## run the fast tests in Go, Node and Chromium (TEST_TIER=ci or full adds slower ones)
+	@.build/ci
 
-test-all: ## run all tests: also other browsers, hosts, installs, crash matrices, mutations
-	@go run ./scripts/ci -all
+test-all: .build/ci ## run all tests: also other browsers, hosts, installs, crash matrices, mutations
+	@.build/ci -all
 
-test-kafka: ## compare with a real Kafka (KAFKA_VERSION=4.1.0 or 4.4.0); installs a JDK and Maven
-	@go run ./scripts/ci kafka
+test-kafka: .build/ci ## compare with a real Kafka (KAFKA_VERSION=4.1.0 or 4.4.0); installs a JDK and Maven
+	@.build/ci kafka
 
-test-cluster: ## compare with a real Kafka cluster of three brokers (KAFKA_VERSION); installs the same
-	@go run ./scripts/ci cluster
+test-cluster: .build/ci ## compare with a real Kafka cluster of three brokers (KAFKA_VERSION); installs the same
+	@.build/ci cluster
 
-test-groups: ## run seven clients' group consumers and 20 kills against klog serve; installs the clients
-	@go run ./scripts/ci groups
+test-groups: .build/ci ## run seven clients' group consumers and 20 kills against klog serve; installs the clients
+	@.build/ci groups
 
-test-transactions: ## run three clients' transactions, and Kafka Streams through 20 kills, against klog serve
-	@go run ./scripts/ci transactions
+test-transactions: .build/ci ## run three clients' transactions, and Kafka Streams through 20 kills, against klog serve
+	@.build/ci transactions
 
-browsers: ## run all browser tests (Chromium, Firefox, WebKit) and the site generator examples
-	@go run ./scripts/ci -exhaustive \
+browsers: .build/ci ## run all browser tests (Chromium, Firefox, WebKit) and the site generator examples
+	@.build/ci -exhaustive \
 		-only tools,npm,build,node,browser,firefox,webkit,generators
 
-lint: ## run the static checks: gofmt, go vet, staticcheck, tsc, ESLint, ruff and mypy
-	@go run ./scripts/ci -only npm,gofmt,vet,staticcheck,js,python
+lint: .build/ci ## run the static checks: gofmt, go vet, staticcheck, tsc, ESLint, ruff, mypy, actionlint
+	@.build/ci -only npm,gofmt,vet,staticcheck,js,python,workflows
 
-bench: ## benchmark klog, Kafka and the site into site/docs/performance.md (BENCH=go: the engine)
-	@go run ./scripts/ci bench -only $(BENCH)
+bench: .build/ci ## benchmark klog, Kafka and the site into site/docs/performance.md (BENCH=go: the engine)
+	@.build/ci bench -only $(BENCH)
 
-fuzz: ## run each fuzz target in turn (FUZZTIME=10s each)
-	@go run ./scripts/ci fuzz -time $(FUZZTIME)
+fuzz: .build/ci ## run each fuzz target in turn (FUZZTIME=10s each)
+	@.build/ci fuzz -time $(FUZZTIME)
 
 fmt: ## format the Go files
 	@gofmt -w engine wasm scripts

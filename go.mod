@@ -2,6 +2,9 @@ module kaenlog
 
 go 1.26.0
 
+// Some npm packages contain Go code, which ./... must not match.
+ignore node_modules
+
 require (
 	github.com/alecthomas/chroma/v2 v2.27.0
 	github.com/evanw/esbuild v0.28.2

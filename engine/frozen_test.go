@@ -18,6 +18,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // frozenPackages are released and keep working, but only these files may import them.
@@ -43,7 +45,8 @@ func TestFrozenPackagesGetNoNewUsers(t *testing.T) {
 }
 
 // staticcheck does not report a deprecated name that is used inside its own module.
-func TestNoPackageUsesWhatAnotherHasDeprecated(t *testing.T) {
+func TestNoPackageUsesWhatAnotherHasDeprecated_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const format = "{{.ImportPath}}\t{{.Export}}\t{{.Dir}}{{range .GoFiles}}\t{{.}}{{end}}"
 	cmd := exec.Command("go", "list", "-export", "-deps", "-f", format, "./...", "../wasm/...",
 		"../scripts/...")

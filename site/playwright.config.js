@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 
 import { defineConfig } from "@playwright/test";
 
-import { isExhaustive } from "./tests/support/tier.js";
+import { isExhaustive, isFull, tier } from "./tests/support/tier.js";
 
 /**
  * What a Chromium started for a test leaves out. The last such list given to it is the one that
@@ -64,6 +64,36 @@ const IN_FIREFOX = [
   /embed-hosts\.spec.*(another origin, under a strict policy|a disk)/,
 ];
 
+/**
+ * The files that the CI tier runs whole, beside the smoke tests of the others. They cover the demos
+ * in their three uses, the records of the releases, and a learner's work.
+ */
+const WHOLE_IN_CI = [
+  "run", "home", "preview", "embed", "offline", "update", "disk", "disk-single",
+  "compat", "compat-incidents",
+  "exercise", "guess", "guide", "incident", "on-call", "playground", "progress", "slider",
+];
+
+/** @type {Record<string, RegExp[]>} the higher tiers have every test */
+const IN_CHROMIUM = {
+  fast: [/@fast/],
+  ci: [/@smoke/, new RegExp(` (${WHOLE_IN_CI.join("|")})\\.spec`)],
+};
+
+const chromiumProject = {
+  name: "chromium",
+  use: chromiumForTests,
+  grep: IN_CHROMIUM[tier] ?? /./,
+  grepInvert: isExhaustive ? [] : /@exhaustive/,
+};
+
+const firefoxProject = {
+  name: "firefox",
+  use: firefox,
+  grep: isExhaustive ? /./ : IN_FIREFOX,
+  testIgnore: /ways\.spec/, // these test nothing in which browsers differ
+};
+
 export default defineConfig({
   testDir: "tests/browser",
   fullyParallel: true,
@@ -72,10 +102,5 @@ export default defineConfig({
   expect: { timeout: 45_000 },
   reporter: [["list"], ["./tests/reporters/playwright.js"]],
   forbidOnly: Boolean(process.env.CI),
-  projects: [
-    { name: "chromium", use: chromiumForTests, grepInvert: isExhaustive ? [] : /@exhaustive/ },
-    // The ignored files test nothing in which browsers differ.
-    { name: "firefox", use: firefox, grep: isExhaustive ? /./ : IN_FIREFOX,
-      testIgnore: /ways\.spec/ },
-  ],
+  projects: isFull ? [chromiumProject, firefoxProject] : [chromiumProject],
 });

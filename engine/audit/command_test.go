@@ -9,6 +9,7 @@ import (
 
 	"kaenlog/engine/cli"
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 var files = fstest.MapFS{
@@ -30,6 +31,7 @@ func audit(line string) cli.Result {
 }
 
 func TestExitStatusAndMessage_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, c := range []struct {
 		line string
 		exit int

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 type answer struct {
@@ -54,6 +55,7 @@ func openPage(t *testing.T) func(text string, pairs ...string) answer {
 }
 
 func TestWorkersGiveThePageTheCommandsFindings_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	pairs := []string{"replication.factor=2", "min.insync.replicas=1", "retries=1",
 		"consumer.commits=before-work"}
 	var command struct {
@@ -89,6 +91,7 @@ func TestWorkersGiveThePageTheCommandsFindings_CI(t *testing.T) {
 }
 
 func TestAnAnswerAndThenTheRemedyLeaveNothingToFix_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	ask, text := openPage(t), "acks=${SECRET}\nreplication.factor=3\nmin.insync.replicas=2"
 	a := finish(ask, text)
 	if len(a.Fix) != 0 || len(a.Questions) != 1 || !strings.Contains(a.Headline, "cannot tell") {

@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/search"
 	"kaenlog/engine/internal/audit/settings"
+	"kaenlog/scripts/testtier"
 )
 
 // lossy is an input whose line, which takes the place of @, loses data on a careful cluster. With
@@ -81,6 +82,7 @@ func passesStrictly(searcher *search.Searcher, in lossy, line string) bool {
 }
 
 func TestStrictNeverPassesALineThatWasNotUnderstood_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	searcher := search.NewSearcher(2, search.Parallel)
 	for _, in := range lossyInputs {
 		if passesStrictly(searcher, in, fmt.Sprintf(in.line, in.name, in.risky)) ||

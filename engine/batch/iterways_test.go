@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"math/rand/v2"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // walked is what a walk gave: the records, one after the other, and how it ended.
@@ -80,6 +82,7 @@ func TestTheShortWayAndTheCarefulOneSeeTheSame(t *testing.T) {
 // Every byte of small batches is set to every value, and batches are cut anywhere: whatever
 // the bytes are, the short way may not see what is not there, nor hide what is wrong.
 func TestTheShortWayAndTheCarefulOneSeeTheSameInDamagedBatches_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	some := []NewRecord{
 		{Timestamp: 9, Key: []byte("key"), Value: []byte("value")},
 		{Timestamp: 99999, Key: nil, Value: bytes.Repeat([]byte{1}, 70)},

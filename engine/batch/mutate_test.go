@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
+	"kaenlog/scripts/testtier"
 )
 
 func seeds(t testing.TB) [][]byte {
@@ -25,7 +26,7 @@ func seeds(t testing.TB) [][]byte {
 func TestMutatedBatchesNeverPanicAndErrorsTellTheirPlace(t *testing.T) {
 	rng := rand.New(rand.NewPCG(5, 6))
 	rounds := 20000
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		rounds = 2000
 	}
 	for round := range rounds {

@@ -10,6 +10,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
 	"kaenlog/engine/internal/storage/logtest"
+	"kaenlog/scripts/testtier"
 )
 
 var decoder codec.Decoder // shared, so that state left by one batch would show in the next
@@ -73,6 +74,7 @@ func TestEveryTruncatedStreamIsInvalid(t *testing.T) {
 }
 
 func TestDecompressedSizeIsLimited_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const recordOverhead = 13
 	for _, over := range []int{0, 1, 1 << 20} {
 		size := codec.MaxDecompressedBytes - recordOverhead + over

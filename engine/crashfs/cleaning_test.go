@@ -16,6 +16,7 @@ import (
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // The crash matrix for deletion, truncation, reset and the segment swap: D1 to D3 and C1 to C4 in
@@ -187,7 +188,7 @@ func interrupt(f *crashfs.FS, fsys *vfstest.FS, n int, dies bool) (happened func
 }
 
 func TestCleaningSurvivesEveryCrash(t *testing.T) {
-	skipShort(t)
+	testtier.Require(t, testtier.Full)
 	for _, c := range cleanings {
 		t.Run(c.name, func(t *testing.T) {
 			seen, reached := map[string]string{}, map[string]bool{}

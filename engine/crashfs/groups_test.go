@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // The matrix for the group coordinator: from its first use to the deletion of a group.
@@ -98,7 +99,7 @@ func groupOf(t *testing.T, b *broker.Broker) string {
 }
 
 func TestAGroupAndItsOffsetsSurviveEveryCrash(t *testing.T) {
-	skipShort(t)
+	testtier.Require(t, testtier.Full)
 	b := withTopic(t, disk(crashfs.New()))
 	states := []string{groupOf(t, b)}
 	done := runGroupSteps(b, func() { states = append(states, groupOf(t, b)) })

@@ -16,6 +16,7 @@ import (
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // Each operation of a broker, its process killed before each of its calls, and each of its calls
@@ -155,14 +156,6 @@ func operations(t testing.TB) []operation {
 
 var errDead = errors.New("the process is dead")
 
-// skipShort leaves a matrix out where only goroutines are looked at: it has one.
-func skipShort(t *testing.T) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("long, and one goroutine")
-	}
-}
-
 // counts are what an operation's matrix came to.
 type counts struct{ faults, crashes, distinct, restarts int }
 
@@ -296,7 +289,7 @@ func pairs(pending []crashfs.Change) iter.Seq[crashfs.Choice] {
 }
 
 func TestEveryOperationSurvivesEveryCrash(t *testing.T) {
-	skipShort(t)
+	testtier.Require(t, testtier.Full)
 	for _, o := range operations(t) {
 		t.Run(o.name, func(t *testing.T) {
 			t.Parallel()

@@ -18,6 +18,7 @@ import (
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // The matrix for errors that pass. An outage begins at each call in turn, and lasts for the rest of
@@ -319,8 +320,9 @@ func (s *shop) isActive(file string) bool {
 }
 
 func TestTheBrokerResumesByItselfAfterEveryOutage_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	step := stride
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		step = 23
 	}
 	for _, o := range outages {

@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // The matrix for a data root, as klog serve keeps it: creating a topic, handing out producer ids,
@@ -107,7 +108,7 @@ func (p promises) check(t *testing.T, f *crashfs.FS) {
 }
 
 func TestADataRootSurvivesEveryCrash(t *testing.T) {
-	skipShort(t)
+	testtier.Require(t, testtier.Full)
 	seen, uneven := map[string]bool{}, false
 	for _, dies := range []bool{true, false} {
 		for n, more := 0, true; more; n += stride {

@@ -9,6 +9,7 @@ import (
 	"kaenlog/engine/producer"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // The matrix of operations_test.go for producer snapshots. Whatever a crash leaves of them, the
@@ -55,7 +56,7 @@ func wantWholeWindow(t testing.TB, after *crashfs.FS, acked int) {
 }
 
 func TestSnapshotsSurviveEveryCrash(t *testing.T) {
-	skipShort(t)
+	testtier.Require(t, testtier.Full)
 	const before, sent = 1, 5 // a snapshot from a clean stop, then two rolls and another stop
 	seen := map[string]bool{}
 	for _, dies := range []bool{true, false} {

@@ -9,6 +9,7 @@ import (
 	"github.com/hack-pad/hackpadfs"
 
 	"kaenlog/engine/crashfs"
+	"kaenlog/scripts/testtier"
 )
 
 // history does some calls at random, on few names and few bytes, so that all states of a
@@ -57,6 +58,7 @@ func history(s story, r *rand.Rand) {
 
 // What State says is true in every state that a crash can leave, and its sizes are reached.
 func TestStateIsTrueOfEveryCrash_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const histories, most = 600, 800
 	looked := 0
 	for seed := range uint64(histories) {

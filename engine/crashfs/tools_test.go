@@ -13,6 +13,7 @@ import (
 	"kaenlog/engine/inspect"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // Power cuts under what writes beside the partition: the demos, and the recovery of a file that
@@ -93,7 +94,7 @@ func TestRecoverOfAFileLosesNoByte(t *testing.T) {
 // A demo that has ended leaves a directory that the next one takes, whatever is lost; one that
 // was killed leaves the same, or one that is refused.
 func TestDirectoryOfADemoAfterAPowerCut(t *testing.T) {
-	skipShort(t)
+	testtier.Require(t, testtier.Full)
 	spec, ok := demo.SpecOf("produce-demo")
 	if !ok {
 		t.Fatal("no such demo")

@@ -13,6 +13,7 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // The matrix for changes to a topic. root_test.go has its creation.
@@ -85,7 +86,7 @@ func reopenedTopics(t *testing.T, f *crashfs.FS) string {
 }
 
 func TestAChangeToATopicSurvivesEveryCrash(t *testing.T) {
-	skipShort(t)
+	testtier.Require(t, testtier.Full)
 	for name, steps := range topicChanges {
 		t.Run(name, func(t *testing.T) {
 			b := withTopic(t, disk(crashfs.New()))

@@ -17,6 +17,7 @@ import (
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // The matrix for the transaction coordinator. Transaction N writes the value N to two partitions,
@@ -174,7 +175,7 @@ func committedAfter(t *testing.T, f *crashfs.FS, v txn.Version) string {
 }
 
 func TestATransactionIsWholeOrAbsentAfterEveryCrash(t *testing.T) {
-	skipShort(t)
+	testtier.Require(t, testtier.Full)
 	crashTransactions(t, txn.V1)
 	crashTransactions(t, txn.V2)
 }

@@ -15,6 +15,7 @@ import (
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // The matrix for markers and the .txnindex files. The process dies, or one call fails, at every
@@ -158,7 +159,7 @@ func reopenTxnLog(t *testing.T, f *crashfs.FS, committed []int64) (end int64) {
 }
 
 func TestMarkersAndTheirIndexSurviveEveryCrash(t *testing.T) {
-	skipShort(t)
+	testtier.Require(t, testtier.Full)
 	for _, s := range txnLogStories {
 		t.Run(s.name, func(t *testing.T) {
 			ends := map[string]int64{}

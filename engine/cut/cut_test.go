@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
+	"kaenlog/scripts/testtier"
 )
 
 // The model: a reader of its own, which knows of a batch what Kafka's format says of its first 27
@@ -143,6 +144,7 @@ func TestLengthsInPiecesAreThoseInOne(t *testing.T) {
 // Where one byte is missing, a zero as each batch of the demo ends in one, the first byte of what
 // is appended, a zero too, makes the torn batch whole, and is missing to the new one.
 func TestABatchBehindEveryCutIsFoundUnlessItStandsBehindGarbage_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	log := logBytes(t)
 	kinds := map[Obstacle]int{}
 	for cut := int64(0); cut <= damagedBytes; cut++ {

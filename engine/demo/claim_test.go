@@ -10,6 +10,7 @@ import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // write puts a file below a file system, directories and all.
@@ -232,6 +233,7 @@ func TestRunEndedAnywhereLosesNothing(t *testing.T) {
 // A run that fails and lives, as on a disk that is full for a moment, leaves the directory free
 // for the next one.
 func TestRunThatFailsLeavesItsDirectoryUsable_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, earlier := range []bool{false, true} {
 		for n := 0; ; n++ {
 			fsys := vfstest.Memory()

@@ -15,6 +15,7 @@ import (
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 type losses struct {
@@ -50,6 +51,7 @@ func salvage(t *testing.T, segments map[int64][]byte) (log []byte, lost string) 
 }
 
 func TestOneFlippedBitCostsOnlyItsBatch_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const base, size = 12, 115
 	good := logtest.Log(base, 5)
 	for bit := range 2 * size * 8 {

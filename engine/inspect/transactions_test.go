@@ -12,6 +12,7 @@ import (
 	lt "kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
+	"kaenlog/scripts/testtier"
 )
 
 func fileAt(base int64, suffix string) string { return dir + "/" + segment.FileName(base, suffix) }
@@ -164,6 +165,7 @@ func TestTransactionIndexIsComparedWithTheMarkers(t *testing.T) {
 }
 
 func TestEveryTruncationOfATransactionIndexIsRebuilt_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	whole := txnLog("7 | 7- 8 8- | .", [4]int64{7, 0, 1, 2}, [4]int64{8, 2, 3, 4})
 	index := fileAt(1, ".txnindex")
 	for size := range len(whole[index]) {

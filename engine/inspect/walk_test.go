@@ -9,6 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/inspect"
+	"kaenlog/scripts/testtier"
 )
 
 func TestKafkasOwnBytesAreWalked(t *testing.T) {
@@ -165,6 +166,7 @@ func TestADirectoryWithASegmentsNameIsAFault(t *testing.T) {
 // A flip is a fault unless it is where Kafka does not see it either: in the low bytes of a base
 // offset or in the leader epoch, which no CRC covers.
 func TestEveryFlipIsToldOrCantBeSeen_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	b := kafka(t)
 	told, unseen := 0, 0
 	for bit := range len(b) * 8 {

@@ -10,6 +10,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/server/txn"
+	"kaenlog/scripts/testtier"
 )
 
 // faultRequest returns a valid request about the topics, which exist unless the API creates them.
@@ -226,6 +227,7 @@ func underRule(t *testing.T, key kmsg.Key, version int16, rule string) (faultRes
 }
 
 func TestEveryAPIHonoursEveryAction_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, a := range advertised() {
 		key := kmsg.Key(a.ApiKey)
 		if key == kmsg.Produce {

@@ -20,6 +20,7 @@ import (
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // configured returns a Config with these NAME=VALUE settings.
@@ -121,7 +122,7 @@ func TestAPowerCutKeepsAPrefixWithAllThatWasSynced(t *testing.T) {
 			f.restartedOn(killed).wantDurable("t", sent)
 
 			seeds := uint64(150)
-			if testing.Short() {
+			if !testtier.Includes(testtier.Full) {
 				seeds = 12
 			}
 			for seed := range seeds {

@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
+	"kaenlog/scripts/testtier"
 )
 
 // alterRequest sets each NAME=VALUE, and deletes each NAME.
@@ -141,9 +142,7 @@ func TestAnInjectedErrorLeavesTheSettingsAlone(t *testing.T) {
 }
 
 func TestADescribeConfigsResponseIsBounded(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds a response of 10 MB")
-	}
+	testtier.Require(t, testtier.Full) // builds a response of 10 MB
 	f := start(t, Config{})
 	f.describe("orders")
 	req := configsRequest("orders")

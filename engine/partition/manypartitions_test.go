@@ -9,6 +9,7 @@ import (
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs/vfstest"
 	"kaenlog/engine/wire"
+	"kaenlog/scripts/testtier"
 )
 
 // bothWays is a connection: what comes in, and what went out.
@@ -33,6 +34,7 @@ func manyPartitions(n int, acks int16) []byte {
 }
 
 func TestRequestThatNamesManyPartitionsHasAnAnswerThatCanBeRead_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	b := open(t, vfstest.Memory(), "data/orders-0", nil)
 	conn := &bothWays{in: bytes.NewReader(manyPartitions(wire.MaxElements-1, 1))}
 	if err := b.Serve(conn); err != nil {

@@ -12,12 +12,14 @@ import (
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
+	"kaenlog/scripts/testtier"
 )
 
 func smallAndIndexed(c *partition.Config) { c.SegmentBytes, c.IndexIntervalBytes = 1000, 100 }
 
 // Timestamps mostly grow, but go back within and between batches.
 func TestOffsetForTimeFindsTheFirstRecordWhateverTheTimeIndexHolds_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for story, spoil := range map[string]func([]byte) []byte{
 		"intact":    func(b []byte) []byte { return b },
 		"empty":     func([]byte) []byte { return nil },

@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // refusal is a row, or part of a row, of the table of what a produced batch is refused for.
@@ -231,6 +232,7 @@ func TestEachRowOfTheTableRefusesAndWritesNothing(t *testing.T) {
 
 // Any two faults that fit into one batch, neighbours in the table among them.
 func TestFirstRowOfTheTableAnswers_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	all := refusals()
 	neighbours := map[int]bool{}
 	for i, first := range all {

@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 func (b *broker) wantEnds(start, end int64) {
@@ -19,6 +20,7 @@ func (b *broker) wantEnds(start, end int64) {
 }
 
 func TestATruncatedLogEqualsOneThatWasNeverLonger_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, snapshots := range []bool{false, true} {
 		for _, offset := range []int64{0, 1, 5, 7, 10, 12, 13, 99} {
 			t.Run(fmt.Sprint(snapshots, offset), func(t *testing.T) {

@@ -9,9 +9,10 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/partition"
+	"kaenlog/scripts/testtier"
 )
 
-var txnSeeds = flag.Int("txn.seeds", 24, "histories of TestRandomTransactions_CI; 4 with -short")
+var txnSeeds = flag.Int("txn.seeds", 24, "histories of TestRandomTransactions_CI in the full tier")
 
 // modelEntry is a record or a marker. Its position in the model is its offset.
 type modelEntry struct {
@@ -135,8 +136,9 @@ func (m *txnModel) truncate() {
 // After each step, read_committed sees the committed records that compaction has not superseded,
 // and no other. A restart changes nothing, and klog verify passes.
 func TestRandomTransactions_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	seeds := *txnSeeds
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		seeds = 4
 	}
 	for seed := range uint64(seeds) {

@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/partition"
+	"kaenlog/scripts/testtier"
 )
 
 // everyOutcome pulls the plug in every way.
@@ -113,6 +114,7 @@ func TestThePowerFailsRightAfterTheStation(t *testing.T) {
 }
 
 func TestTheSameCutIsTheSameEveryTime_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	first := everyOutcome(t)
 	for i, o := range everyOutcome(t) {
 		if !reflect.DeepEqual(o, first[i]) {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/producer"
+	"kaenlog/scripts/testtier"
 )
 
 func ranges(t *testing.T, table *producer.Table, id int64) []string {
@@ -150,7 +151,7 @@ func TestLargestProducerIDIsOrdinary(t *testing.T) {
 }
 
 func TestProducerCostsAtMost256Bytes(t *testing.T) {
-	if testing.Short() || runtime.GOOS == "js" {
+	if !testtier.Includes(testtier.Full) || runtime.GOOS == "js" {
 		t.Skip("a million windows")
 	}
 	const n = 1_000_000

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // model is what a story is to a reader of the lesson who knows nothing of the engine: batches by
@@ -77,6 +79,7 @@ func (m *model) serve(b int, step *Step) {
 }
 
 func TestRandomStoriesGoAsALittleModelSays_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for seed := range int64(300) {
 		r := rand.New(rand.NewSource(seed))
 		s := Setup{Idempotent: r.Intn(4) > 0, SegmentBytes: int64(r.Intn(2)) * SmallSegmentBytes}

@@ -7,6 +7,7 @@ import (
 	"unicode/utf16"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 const clean = `config segment.bytes=256 fsync=off
@@ -116,6 +117,7 @@ func TestOtherEncodingsAreNamedAsTheCause(t *testing.T) {
 }
 
 func TestLimitsAreRefusedByName_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	big := "send " + strings.Repeat("x", 1_000_000) + "\n"
 	comment := strings.Repeat("#", scenario.MaxScriptBytes)
 	waits := strings.Repeat("wait 365d\n", scenario.MaxCommands)

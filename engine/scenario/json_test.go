@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 type record struct {
@@ -129,6 +130,7 @@ func TestShowLogListsWhatDamageHasLeft(t *testing.T) {
 }
 
 func TestJSONGrowsLinearly_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	size := func(rounds int) int {
 		const round = "send a; resend; send b; crash; tear 1; restart; resend; "
 		return len(play("producer p --idempotent; "+strings.Repeat(round, rounds),

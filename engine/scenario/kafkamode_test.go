@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 const kafka = "config mode=kafka replicas=3; "
@@ -189,6 +190,7 @@ func TestHelpAndCompletionFollowTheMode(t *testing.T) {
 }
 
 func TestKafkaModesLimitsRefuseBeforeRunning_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	refuses(t, kafka+"load 100000/s; wait 1d", scenario.CodeLimit, "load 0")
 	refuses(t, kafka+"wait 36500d", scenario.CodeLimit, "days")
 	refuses(t, kafka+"config broker.heartbeat.interval.ms=20; wait 9d", scenario.CodeLimit,
@@ -210,6 +212,7 @@ func TestKafkaModesLimitsRefuseBeforeRunning_CI(t *testing.T) {
 }
 
 func TestEndlessRetriesReachTheLimitOnEvents_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	errs := play(kafka+"producer p delivery.timeout.ms=9d; "+
 		"fault Produce,drop-response; send a; wait 9d", scenario.Options{MaxBytes: 1 << 20}).Errors()
 	if len(errs) != 1 || errs[0].Code != scenario.CodeLimit ||
@@ -219,9 +222,7 @@ func TestEndlessRetriesReachTheLimitOnEvents_CI(t *testing.T) {
 }
 
 func TestAnHourOfTenRecordsASecondFits(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it takes seconds")
-	}
+	testtier.Require(t, testtier.Full)
 	passes(t, kafka+"config partitions=3; consumer a --group g; consumer b --group g; wait 9s; "+
 		"load 10/s; wait 1h; expect acknowledged-count=36000; expect --group g processed-count=36000")
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 func TestKafkaNotesComeOnlyWhereKafkaWouldDiffer(t *testing.T) {
@@ -79,6 +80,7 @@ func TestARefusedElectionOfAnEligibleReplicaHasANote(t *testing.T) {
 }
 
 func TestNotesOnGroupsComeOnlyWhereKafkaWouldDiffer_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const (
 		outside = "outside-coordinator"
 		lasting = "offsets-never-expire"

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 type request = map[string]string
@@ -189,6 +190,7 @@ func TestButtonsActOnKeysPartitionsAndMembers(t *testing.T) {
 }
 
 func TestEveryReadyButtonOfAMemberRuns_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	random := rand.New(rand.NewSource(7))
 	names := strings.Fields(`send add-partition add-member add-member rebalance poll process commit
 		consumer replay leave freeze thaw thaw wait-session wait-poll restart-coordinator`)
@@ -235,6 +237,7 @@ func TestABadFieldOrAnOversizeScriptIsRefused(t *testing.T) {
 }
 
 func TestEveryReadyButtonRunsAndGivesWhatPlayDoes_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	random := rand.New(rand.NewSource(7))
 	for _, config := range []string{"replicas=3 fsync=off", "replicas=2 truncation=high-watermark",
 		"cleanup.policy=compact,delete segment.bytes=200", "retention.bytes=200 partitions=2"} {

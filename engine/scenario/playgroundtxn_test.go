@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -82,6 +83,7 @@ func TestAButtonThatCannotWorkGivesTheErrorOfItsLine(t *testing.T) {
 }
 
 func TestEveryReadyButtonOfATransactionRuns_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	random := rand.New(rand.NewSource(7))
 	names := strings.Fields(`send send drop-ack drop-request retry delay-send crash-after txn-producer
 		second-producer begin txn-commit txn-commit txn-abort txn-offsets crash-commit delay-commit

@@ -6,12 +6,11 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 func TestCompactingThousandsOfSegmentsOverAndOverEndsAtALimit(t *testing.T) {
-	if testing.Short() {
-		t.Skip("reaching the limit takes several seconds")
-	}
+	testtier.Require(t, testtier.Full) // reaching the limit takes several seconds
 	script := []byte("config cleanup.policy=compact segment.bytes=100\n")
 	for i := range 5000 {
 		script = fmt.Appendf(script, "send k%d=a\n", i)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -249,7 +250,7 @@ func TestTransactions(t *testing.T) {
 	check := func(story, script string) {
 		t.Run(story, func(t *testing.T) {
 			passes(t, script+"; show transactions; show log; show offsets; show consumers; show groups")
-			if testing.Short() {
+			if !testtier.Includes(testtier.Full) {
 				return
 			}
 			s := play(script, scenario.Options{Thai: true, JSON: true, Story: true})

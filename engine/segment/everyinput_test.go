@@ -13,6 +13,7 @@ import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // demoLogs gives the log that produce-demo writes with the golden flags: as it is before its
@@ -101,7 +102,7 @@ var flipClasses = []struct {
 // oneIn is 1: every bit is flipped, every place made zero. Where that takes too long it is every
 // seventh, so that each of a byte's bits has its turn.
 func oneIn() int {
-	if testing.Short() || runtime.GOOS == "js" {
+	if !testtier.Includes(testtier.Full) || runtime.GOOS == "js" {
 		return 7
 	}
 	return 1

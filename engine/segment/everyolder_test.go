@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"kaenlog/engine/segment"
+	"kaenlog/scripts/testtier"
 )
 
 // A log damaged in its middle: the demo's log as an older segment, each of its bits flipped in
 // turn. What klog verify names first is what stops a reader that comes from the log's start:
 // the same kind, file, position, field and value. Bits of the leader epoch are nobody's.
 func TestVerifyAndAReaderNameTheSameDamage_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	good, _ := demoLogs(t)
 	fsys := memory(t)
 	end := here(good).end

@@ -9,6 +9,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // life is one life of a log until it ends or something fails: what was asked to be appended,
@@ -52,6 +53,7 @@ func (f *life) live(t *testing.T, fsys *vfstest.FS, next int64) (err error) {
 // three kinds. Whatever failed: memory is not ahead of the file, the log takes no more, and
 // after reopening and recovering all that was synced is there, in order and nothing else.
 func TestEachCallFailsOnceAndNothingSyncedIsLost_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	kinds := []struct {
 		name string
 		good []batch.Batch // what is there before, synced

@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
+	"kaenlog/scripts/testtier"
 )
 
 // A scan holds 128 KiB of the file; a larger batch is summed piece by piece.
@@ -127,9 +128,7 @@ func TestMemoryStaysConstantWhateverALengthClaims(t *testing.T) {
 		}
 	})
 	t.Run("a batch that is there, as large as a segment may be", func(t *testing.T) {
-		if testing.Short() {
-			t.Skip("sums two gigabytes")
-		}
+		testtier.Require(t, testtier.Full) // sums two gigabytes
 		size := int64(math.MaxInt32)
 		if runtime.GOARCH == "wasm" || raceEnabled {
 			size = 64 << 20 // the same, in less time

@@ -9,6 +9,7 @@ import (
 
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
+	"kaenlog/scripts/testtier"
 )
 
 // oldMessage is a message of magic 1 as a broker before 0.11 stored it: offset 8, size 4,
@@ -129,6 +130,7 @@ func TestOpenFilesDoNotGrowWithTheLog(t *testing.T) {
 
 // A reader that is at work when its segment is left reads on, and so does one that comes then.
 func TestReadersOfASegmentThatIsLeftReadOn_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	onEach(t, func(t *testing.T, fsys vfs.FS) {
 		l := open(t, fsys, segment.Config{SegmentBytes: 250})
 		var wg gosync.WaitGroup

@@ -7,6 +7,7 @@ import (
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // holed is a log of three segments with holes: before a batch, at a segment's end, and a
@@ -145,9 +146,7 @@ func TestReadSeesEachAppendAtOnceAndAfterReopening(t *testing.T) {
 // with whatever it reads of the index file.
 func TestReadByOffsetReadsLittleBeforeItsBatch(t *testing.T) {
 	const segmentBytes, batchBytes, most = 64 << 20, 2000, 16 << 10
-	if testing.Short() {
-		t.Skip("writes 64 MiB")
-	}
+	testtier.Require(t, testtier.Full) // writes 64 MiB
 	fsys := vfstest.Memory()
 	cfg := segment.Config{SegmentBytes: segmentBytes}
 	l := open(t, fsys, cfg)

@@ -13,6 +13,7 @@ import (
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 )
 
 // recoverAndUse makes content the last segment of a log, recovers the log and goes on with
@@ -72,6 +73,7 @@ func recoverAndUse(t *testing.T, fsys vfs.FS, base int64, content []byte) segmen
 
 // Kafka 4.1.0 gives the same answer for every one of these lengths.
 func TestCutAtAnyByteKeepsTheWholeBatchesBeforeIt_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	onEach(t, func(t *testing.T, fsys vfs.FS) {
 		three := join(kafka(t, 0), kafka(t, 2), kafka(t, 4))
 		for size := 0; size <= len(three); size++ {

@@ -11,6 +11,7 @@ import (
 
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/wire"
+	"kaenlog/scripts/testtier"
 )
 
 func TestFramesAreReadHoweverTheBytesArrive(t *testing.T) {
@@ -125,9 +126,7 @@ func TestAClaimOf100MBWith3BytesBehindItAllocatesLittle(t *testing.T) {
 }
 
 func TestTheLargestFrameIsStillGood(t *testing.T) {
-	if testing.Short() {
-		t.Skip("100 MB")
-	}
+	testtier.Require(t, testtier.Full) // 100 MB
 	r := io.MultiReader(bytes.NewReader([]byte{0x06, 0x40, 0, 0}),
 		io.LimitReader(zeros{}, wire.MaxFrameBytes))
 	b, err := wire.ReadFrame(r)

@@ -14,6 +14,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"kaenlog/scripts/testtier"
 )
 
 func names(steps []step) []string {
@@ -55,19 +57,9 @@ func TestCIRunsEveryCheckOfItsTier(t *testing.T) {
 	if lint == nil {
 		t.Fatalf("the Makefile has no checks for lint (%v)", err)
 	}
-	got, err := choose(ciChecks, fastChecks+","+string(lint[1])+","+restChecks)
+	got, err := choose(ciChecks, fastChecks+","+string(lint[1])+","+ciTierChecks)
 	if err != nil || len(got) != len(ciChecks) {
 		t.Errorf("CI runs %q (%v), want %q", names(got), err, names(ciChecks))
-	}
-}
-
-func TestTheFastTierLeavesOutOnlyTheToolsPackages(t *testing.T) {
-	for path, isFast := range map[string]bool{"engine": false, "engine/batch": true,
-		"scripts/klog": true, "scripts/site": false, "scripts/site/page": false, "scripts/new": true} {
-		path = "kaenlog/" + path
-		if fastPart.hasPackage(path) != isFast || !restPart.hasPackage(path) || !whole.hasPackage(path) {
-			t.Errorf("%s: want it in make test: %t, and in the other tiers", path, isFast)
-		}
 	}
 }
 
@@ -115,7 +107,7 @@ func TestTheFullTierRunsEveryCheckThatItCan(t *testing.T) {
 			}})
 		}
 		var out bytes.Buffer
-		err := runSteps(&session{ctx: t.Context(), out: &out, full: true}, steps)
+		err := runSteps(&session{ctx: t.Context(), out: &out, tier: testtier.Full}, steps)
 		if err == nil || err.Error() != strings.Join(want, "\n") || strings.Join(ran, " ") != c.ran ||
 			!strings.Contains(out.String(), c.summary) {
 			t.Errorf("if %s fails: ran %q, error %v, want %q in:\n%s", c.failing, ran, err, c.summary, &out)
@@ -150,7 +142,7 @@ func TestLanesOverlapButWaitForTheBuild(t *testing.T) {
 		return nil
 	}}
 	var out bytes.Buffer
-	err := runSteps(&session{ctx: ctx, out: &out, parallel: true},
+	err := runSteps(&session{ctx: ctx, out: &out, tier: testtier.CI, parallel: true},
 		[]step{build, meet("go"), meet("browser")})
 	if err != nil || !strings.Contains(out.String(), "go before\ngo after\n-- go: passed") ||
 		!strings.Contains(out.String(), "browser before\nbrowser after\n-- browser: passed") {
@@ -162,7 +154,7 @@ func TestAnInterruptEndsTheFullTier(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	var out bytes.Buffer
-	err := runSteps(&session{ctx: ctx, out: &out, full: true}, []step{
+	err := runSteps(&session{ctx: ctx, out: &out, tier: testtier.Full}, []step{
 		{"a", "first", func(*session) error { interrupt(); return nil }},
 		{"b", "second", func(*session) error { return nil }}})
 	if !errors.Is(err, context.Canceled) || !strings.Contains(out.String(), "second (interrupted)") {
@@ -288,7 +280,8 @@ func TestNpmInstallsOnlyWhatIsMissingOrChanged(t *testing.T) {
 	lock := filepath.Join(root, "site", "package-lock.json")
 	const some, all = "--omit=dev\n", "--include=dev\n"
 	for i, want := range []string{some, some, some + all, some + all, some + all + all} {
-		s.part = []part{fastPart, fastPart, whole, fastPart, whole}[i]
+		const fast, ci = testtier.Fast, testtier.CI
+		s.tier = []testtier.Tier{fast, fast, ci, fast, ci}[i]
 		if i == 4 {
 			if err := os.WriteFile(lock, []byte(`{"changed":1}`), 0o644); err != nil {
 				t.Fatal(err)

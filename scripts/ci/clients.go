@@ -26,7 +26,9 @@ func (s *session) transactionClients() error {
 	return s.withClients("all", "-v", "-run=^TestClientsRunTransactions")
 }
 
-func (s *session) streamsKills() error { return s.withClients("all", "-v", "-run=^TestStreams") }
+func (s *session) streamsKills() error {
+	return s.inFullTier().withClients("all", "-v", "-run=^TestStreams")
+}
 
 // clientsPip is pip in the Python that has the system's clients, which may not be the default one.
 var clientsPip = need{"pip", (*session).hasClientsPip, []string{"python3-pip"},
@@ -80,7 +82,7 @@ func (s *session) groupKills() error { return s.withClients("all", "-v", "-run=^
 
 // javaClients runs Streams with one kill of each side.
 func (s *session) javaClients() error {
-	return s.withClients("all", "-short", "-run=^TestClientsConsumeInAGroup$/^java$|"+
+	return s.withClients("all", "-run=^TestClientsConsumeInAGroup$/^java$|"+
 		"^TestClientsRunTransactions$/^java-version-2$|^TestStreams")
 }
 

@@ -17,9 +17,16 @@ const ciTests = "_CI$"
 // flags in args override those of the tier.
 func (s *session) goTest(env []string, args ...string) error {
 	// Beside the browsers, a package may get a quarter of a core, so the timeout is generous.
-	flags := []string{"-vet=off", "-timeout=30m", fmt.Sprintf("-short=%t", !s.full)}
-	if s.part == fastPart {
-		flags = append(flags, "-skip="+ciTests)
+	flags := []string{"-vet=off", "-timeout=30m"}
+	if s.isRest {
+		flags = append(flags, "-run="+ciTests)
+	}
+	if s.isFast() {
+		quick, err := s.quickEnv()
+		if err != nil {
+			return err
+		}
+		env = append(quick, env...)
 	}
 	args = slices.Concat(flags, args)
 	fmt.Fprintf(s.out, "$ go test %s\n", strings.Join(args, " "))

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // moduleWithTests returns a session in a new module, which has one package with the test source.
@@ -26,14 +28,18 @@ func moduleWithTests(t *testing.T, source string) (*session, *bytes.Buffer) {
 	return &session{ctx: t.Context(), root: root, out: out, times: &testTimes{}}, out
 }
 
-func TestEachTierAddsGoTests(t *testing.T) {
-	s, out := moduleWithTests(t, `
+func TestGoTestsGetTheTierAndTheRestRepeatsNone_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	s, out := moduleWithTests(t, `import "os"
 		func TestFast(t *testing.T) { t.Log("a log line") }
-		func TestSweep_CI(t *testing.T) {}
-		func TestLong(t *testing.T) { if testing.Short() { t.Skip() } }`)
-	all := []string{"sample TestFast", "sample TestSweep_CI", "sample TestLong"}
-	for i, part := range []part{fastPart, restPart, whole} {
-		s.part, s.full, s.times = part, part == whole, &testTimes{}
+		func TestSweep_CI(t *testing.T) { if os.Getenv("TEST_TIER") != "ci" { t.Skip() } }`)
+	s.tier = testtier.CI
+	for isRest, want := range map[bool][]string{
+		false: {"sample TestFast", "sample TestSweep_CI"},
+		true:  {"sample TestSweep_CI"},
+	} {
+		s.isRest = isRest
+		s.times = &testTimes{}
 		if err := s.goTest(nil, "."); err != nil {
 			t.Fatalf("%v:\n%s", err, out)
 		}
@@ -41,8 +47,8 @@ func TestEachTierAddsGoTests(t *testing.T) {
 		for _, one := range s.times.all {
 			ran = append(ran, one.name)
 		}
-		if !slices.Equal(ran, all[:i+1]) {
-			t.Errorf("tier %d ran %q, want %q", i+1, ran, all[:i+1])
+		if !slices.Equal(ran, want) {
+			t.Errorf("with isRest %t: ran %q, want %q", isRest, ran, want)
 		}
 	}
 	if text := out.String(); !strings.Contains(text, "ok  \tkaenlog/sample") ||
@@ -51,7 +57,8 @@ func TestEachTierAddsGoTests(t *testing.T) {
 	}
 }
 
-func TestTheCauseOfAFailedGoTestIsPrinted(t *testing.T) {
+func TestTheCauseOfAFailedGoTestIsPrinted_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for source, want := range map[string]string{
 		`func TestA(t *testing.T) { t.Error("wrong offset") }`: "wrong offset",
 		`func TestA(t *testing.T) { panic("no leader") }`:      "panic: no leader",
@@ -59,6 +66,7 @@ func TestTheCauseOfAFailedGoTestIsPrinted(t *testing.T) {
 		`func TestA(t *testing.T) { missing() }`:               "undefined: missing",
 	} {
 		s, out := moduleWithTests(t, source)
+		s.tier = testtier.CI
 		err := s.goTest(nil, "-timeout=1s", ".")
 		if err == nil || !strings.Contains(out.String(), want) {
 			t.Errorf("error %v, want %q in:\n%s", err, want, out)

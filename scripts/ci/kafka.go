@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"kaenlog/scripts/testtier"
 )
 
 // kafkaChecks are `make test-kafka`.
@@ -95,6 +97,6 @@ func (s *session) clusterLessons() error {
 func (s *session) clusterScenarios() error { return s.withKafka("-timeout=60m", clusterSuite) }
 
 func (s *session) withKafka(flag string, packages ...string) error {
-	return s.show(command{env: []string{"REAL_KAFKA=1"},
+	return s.show(command{env: []string{"REAL_KAFKA=1", testtier.Full.Env()},
 		args: append([]string{"go", "test", "-vet=off", "-count=1", flag}, packages...)})
 }

@@ -1,5 +1,6 @@
 // Command ci installs what the checks need and runs them: `make test`, with -rest what
-// .ci/run adds to that and `make lint`, and with -all `make test-all`.
+// .ci/run adds to that and `make lint`, and with -all `make test-all`. Without such a flag,
+// TEST_TIER selects the tier.
 //
 //	go run ./scripts/ci [-rest | -all] [-exhaustive] [-serial] [-only NAME,NAME…] [-list]
 //	go run ./scripts/ci quick
@@ -30,6 +31,7 @@ import (
 
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/internal/tree"
+	"kaenlog/scripts/testtier"
 )
 
 // step is one check: a name for -only, what it is in words, and how it runs.
@@ -111,16 +113,15 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 		}
 		return nil
 	}
-	*full = *full || *exhaustive
-	part := whole
-	switch {
-	case !isTier || *full:
-	case *rest:
-		part, *only = restPart, cmp.Or(*only, restChecks)
-	case *only == "":
-		part, *only = fastPart, fastChecks
+	selected := selection{only: *only, rest: *rest, full: *full, exhaustive: *exhaustive}
+	tier, checks, err := selected.resolve()
+	if err != nil {
+		return err
 	}
-	chosen, err := choose(all, *only)
+	if !isTier {
+		tier, checks = testtier.CI, *only
+	}
+	chosen, err := choose(all, checks)
 	if err != nil {
 		return err
 	}
@@ -129,8 +130,34 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 		return err
 	}
 	strict, _ := strconv.ParseBool(os.Getenv("CI"))
-	return runSteps(&session{ctx: ctx, root: root, out: stdout, part: part, full: *full,
-		exhaustive: *exhaustive, strict: strict, parallel: isTier && !*serial}, chosen)
+	return runSteps(&session{ctx: ctx, root: root, out: stdout, tier: tier,
+		isRest: *rest && tier == testtier.CI, strict: strict, parallel: isTier && !*serial}, chosen)
+}
+
+// selection is what the flags ask for.
+type selection struct {
+	only                   string
+	rest, full, exhaustive bool
+}
+
+// resolve returns the tier, and the checks in the form that choose takes. A flag that names a tier
+// overrides TEST_TIER.
+func (s selection) resolve() (tier testtier.Tier, checks string, err error) {
+	switch {
+	case s.exhaustive:
+		return testtier.Exhaustive, s.only, nil
+	case s.full:
+		return testtier.Full, s.only, nil
+	case s.rest:
+		return testtier.CI, cmp.Or(s.only, ciTierChecks), nil
+	case s.only != "":
+		tier, err = testtier.FromEnv(testtier.CI)
+		return tier, s.only, err
+	}
+	tier, err = testtier.FromEnv(testtier.Fast)
+	// The higher tiers have every check.
+	byTier := map[testtier.Tier]string{testtier.Fast: fastChecks, testtier.CI: ciTierChecks}
+	return tier, byTier[tier], err
 }
 
 // choose picks the steps that are named, in the order of all; every one when none is named.

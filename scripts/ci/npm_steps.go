@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"kaenlog/scripts/testtier"
 )
 
 func (s *session) jsCheck() error {
@@ -12,32 +14,27 @@ func (s *session) jsCheck() error {
 }
 
 func (s *session) nodeTests() error {
-	if err := errors.Join(s.needNpm(), s.needSite()); err != nil {
-		return err
+	if s.isRest {
+		return s.onSite("test:node:rest")
 	}
-	return s.npmRun("test:node", s.nodeTier())
-}
-
-// nodeTier returns the environment that tells site/tests/support/tier.js the session's tier.
-func (s *session) nodeTier() []string {
-	tier := "ci"
-	if s.full {
-		tier = "full"
-	} else if s.part == fastPart {
-		tier = "fast"
-	}
-	return []string{"TEST_TIER=" + tier}
+	return s.onSite("test:node")
 }
 
 func (s *session) browserTests() error {
-	if s.full {
-		return s.onSite("test:browser", chromium)
+	if s.isRest {
+		return s.onSite("test:browser:rest", chromium)
 	}
-	scripts := map[part]string{whole: "test:smoke", fastPart: "test:fast", restPart: "test:rest"}
-	return s.onSite(scripts[s.part], chromium)
+	return s.onSite("test:browser", chromium)
 }
 
-func (s *session) firefoxTests() error { return s.onSite("test:firefox", firefox) }
+// inFullTier returns a session for tests that were asked for by name, whatever their tier.
+func (s *session) inFullTier() *session {
+	raised := *s
+	raised.tier = max(s.tier, testtier.Full)
+	return &raised
+}
+
+func (s *session) firefoxTests() error { return s.inFullTier().onSite("test:firefox", firefox) }
 
 func (s *session) webkitTests() error {
 	if err := s.require(webkit); err != nil {
@@ -50,7 +47,7 @@ func (s *session) generatorTests() error {
 	if err := s.require(hugo); err != nil {
 		return err
 	}
-	return s.onSite("test:generators", chromium)
+	return s.inFullTier().onSite("test:generators", chromium)
 }
 
 // installTests compiles as a release does: without -trimpath, Go could cache nothing of the
@@ -78,9 +75,6 @@ func (s *session) onSite(script string, used ...browser) error {
 func (s *session) npmRun(script string, env []string, used ...browser) error {
 	if err := s.needNpm(); err != nil {
 		return err
-	}
-	if s.exhaustive {
-		env = append(env, "BROWSER_TESTS=all")
 	}
 	for _, b := range used {
 		path, err := b.path()
@@ -133,8 +127,7 @@ func (s *session) edgeTests() error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	build := program("go", "run", "./scripts/site", "edge", "-bare", "-out="+dir)
-	if err := s.show(build); err != nil {
+	if err := s.runBuilder("edge", "-bare", "-out="+dir); err != nil {
 		return err
 	}
 	return s.npmRun("test:edge", []string{"EDGE=" + dir}, chromium)

@@ -10,12 +10,14 @@ import (
 	"strings"
 
 	"kaenlog/scripts/internal/tree"
+	"kaenlog/scripts/testtier"
 )
 
 // quickPlan is what `make quick` runs for a set of edited files.
 type quickPlan struct {
 	packages  []string // Go packages to test
 	build     bool     // whether to build the site
+	content   bool     // whether to check the course's scripts
 	nodeTests []string // Node test files, relative to site/
 	specs     []string // browser test files, relative to site/
 	browser   bool     // whether to run the browser tests of the fast tier
@@ -31,7 +33,7 @@ func quick(ctx context.Context, args []string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
-	s := &session{ctx: ctx, root: root, out: stdout, part: fastPart, parallel: true}
+	s := &session{ctx: ctx, root: root, out: stdout, tier: testtier.Fast, parallel: true}
 	files, err := s.editedFiles()
 	if err != nil {
 		return fmt.Errorf("make quick asks git what was edited; without git, run make test: %w", err)
@@ -85,6 +87,9 @@ func (p quickPlan) steps() []step {
 			step{"npm", "install the development tools of site/", (*session).installNpm},
 			step{"build", "build the site", (*session).build})
 	}
+	if p.content {
+		steps = append(steps, step{"content", "check the course's scripts", (*session).checkContent})
+	}
 	if len(p.packages) > 0 {
 		steps = append(steps, step{"go", "Go tests near the edit", p.runGoTests})
 	}
@@ -102,12 +107,13 @@ func (p quickPlan) runGoTests(s *session) error {
 }
 
 func (p quickPlan) runNodeTests(s *session) error {
-	return s.npmRun("test:files -- "+strings.Join(p.nodeTests, " "), s.nodeTier())
+	return s.npmRun("test:files -- "+strings.Join(p.nodeTests, " "), nil)
 }
 
 func (p quickPlan) runBrowserTests(s *session) error {
 	if len(p.specs) > 0 {
-		if err := s.onSite("test:browser -- "+strings.Join(p.specs, " "), chromium); err != nil {
+		script := "test:browser -- " + strings.Join(p.specs, " ")
+		if err := s.inFullTier().onSite(script, chromium); err != nil {
 			return err
 		}
 	}

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
 // tested describes a package that has tests and depends on deps.
@@ -74,7 +76,8 @@ func TestQuickChoosesTheTestsNearAnEdit(t *testing.T) {
 	}
 }
 
-func TestAnEditOfTheStoryRunsTheTestsInPlayRun(t *testing.T) {
+func TestAnEditOfTheStoryRunsTheTestsInPlayRun_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	s := &session{ctx: t.Context(), root: "../.."}
 	packages, err := s.listPackages()
 	if err != nil {

@@ -102,6 +102,9 @@ func nearestUsers(edited goPackage, packages []goPackage) []string {
 // addSiteFile adds the tests for a file that the site is built from or tested with, and reports
 // whether there are any. imports is the result of nodeTestImports.
 func (p *quickPlan) addSiteFile(file string, imports map[string][]string, repo fs.FS) bool {
+	if strings.HasPrefix(file, "site/content/") && path.Ext(file) != ".md" {
+		p.content = true
+	}
 	importers := imports[file]
 	isProduct := strings.HasPrefix(file, "wasm/") || strings.HasPrefix(file, "site/") &&
 		!strings.HasPrefix(file, "site/docs/") && !strings.HasPrefix(file, "site/tests/")

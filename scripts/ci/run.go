@@ -17,10 +17,13 @@ import (
 // ends with the checks that keep both cores busy.
 var siteLane = []string{"js", "node", "webkit", "edge", "generators", "firefox", "browser"}
 
-// isInSiteLane reports whether a check runs in the site's lane. In the fast tier the build does
-// too, as its first check: after `make serve` it compiles little and keeps only one core busy.
+// fastSiteSetup lists the checks that start the site's lane in the fast tier. The installs mostly
+// wait for the network, and after `make serve` the build compiles little. So the Go tests, which
+// need none of them, can start to compile at once.
+var fastSiteSetup = []string{"tools", "npm", "build"}
+
 func (s *session) isInSiteLane(check string) bool {
-	return slices.Contains(siteLane, check) || check == "build" && s.part == fastPart
+	return slices.Contains(siteLane, check) || s.isFast() && slices.Contains(fastSiteSetup, check)
 }
 
 // dependents lists, for a check, the later ones that use what it leaves behind.
@@ -57,7 +60,7 @@ func runSteps(s *session, steps []step) error {
 		lane := s.parallel && s.isInSiteLane(one.name)
 		lanes[lane] = append(lanes[lane], i)
 	}
-	slices.SortFunc(lanes[true], func(a, b int) int {
+	slices.SortStableFunc(lanes[true], func(a, b int) int {
 		return slices.Index(siteLane, steps[a].name) - slices.Index(siteLane, steps[b].name)
 	})
 	r.buffered = len(lanes) > 1
@@ -141,7 +144,7 @@ func (s *session) obstacle(next step, earlier []outcome) error {
 		return errors.New("interrupted")
 	}
 	for _, o := range earlier {
-		if o.state == failed && (!s.full || slices.Contains(dependents[o.name], next.name)) {
+		if o.state == failed && (!s.isFull() || slices.Contains(dependents[o.name], next.name)) {
 			return errors.New(o.name + " failed")
 		}
 	}

@@ -8,11 +8,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
 
 	"kaenlog/scripts/internal/procgroup"
+	"kaenlog/scripts/testtier"
 )
 
 // session is one run of the checks: where, and until when.
@@ -21,25 +23,18 @@ type session struct {
 	root string
 	out  io.Writer
 
-	part       part // of each check's tests
-	full       bool // the full tier
-	exhaustive bool // also the variants that the full tier leaves out
-	parallel   bool // the checks run in two lanes
-	strict     bool // a missing tool fails its check
+	tier     testtier.Tier
+	isRest   bool // leave out the tests of the fast tier, which `make test` has run
+	parallel bool // the checks run in two lanes
+	strict   bool // a missing tool fails its check
 
 	check string     // the name of the check that is running
 	times *testTimes // of all checks
 }
 
-// part says which of a check's tests run. `make test` runs the fast part. The rest is all of the CI
-// tier, except for the browser tests of the fast part, which are too slow to repeat.
-type part int
-
-const (
-	whole part = iota
-	fastPart
-	restPart
-)
+func (s *session) isFast() bool       { return s.tier == testtier.Fast }
+func (s *session) isFull() bool       { return s.tier >= testtier.Full }
+func (s *session) isExhaustive() bool { return s.tier == testtier.Exhaustive }
 
 // command is a program to run in a folder of the repository.
 type command struct {
@@ -57,7 +52,7 @@ func (s *session) cmd(c command) *exec.Cmd {
 	if c.only {
 		cmd.Env = c.env
 	} else {
-		cmd.Env = append(os.Environ(), c.env...)
+		cmd.Env = slices.Concat(os.Environ(), []string{s.tier.Env()}, c.env)
 	}
 	procgroup.CancelWith(cmd, syscall.SIGTERM)
 	cmd.WaitDelay = 10 * time.Second

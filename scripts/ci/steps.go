@@ -5,24 +5,27 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"kaenlog/scripts/internal/tree"
 	"kaenlog/scripts/site/toolchain"
+	"kaenlog/scripts/testtier"
 )
 
 // staticcheck is run at one version, so that a new release of it turns nothing red.
 const staticcheck = "honnef.co/go/tools/cmd/staticcheck@v0.8.2"
 
+// actionlint is pinned for the same reason.
+const actionlint = "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12"
+
 // nextGo is the newest supported Go release; go.mod names the oldest.
 const nextGo = "go1.27.3"
 
-// The checks of `make test` and of -rest. With those of `make lint`, they are all of ciChecks.
+// The checks of the fast and the CI tier. With those of `make lint`, they are all of ciChecks.
 const (
-	fastChecks = "tools,npm,build,go,compat,node,browser"
-	restChecks = "tools,npm,build,go,compat,race,node,browser"
+	fastChecks   = "tools,npm,build,go,compat,node,browser"
+	ciTierChecks = "tools,npm,build,go,compat,race,node,browser"
 )
 
 // ciChecks are what .ci/run runs. The full tier runs more tests in go, node and browser.
@@ -32,6 +35,7 @@ var ciChecks = []step{
 	{"gofmt", "Go formatting", (*session).gofmt},
 	{"js", "JavaScript types and lint", (*session).jsCheck},
 	{"python", "types and lint of the lessons' Python programs", (*session).pythonLint},
+	{"workflows", "lint of the GitHub workflows", (*session).workflowLint},
 	{"build", "build the site", (*session).build},
 	{"vet", "go vet, native and wasm", (*session).vet},
 	{"staticcheck", "staticcheck, native and wasm", (*session).staticcheck},
@@ -73,7 +77,7 @@ var benchmarks = []step{
 	{"browser", "another name for site", (*session).siteBench},
 }
 
-// goCode is all Go code of this repository; ./... would also take in what npm packages bring.
+// goCode is all Go code of this repository.
 var goCode = []string{"./engine/...", "./wasm/...", "./scripts/...", "./" + programsDir + "/..."}
 
 // concurrent lists the packages that start goroutines or promise to be safe in several.
@@ -147,37 +151,40 @@ func (s *session) staticcheck() error {
 		s.show(command{env: browserEnv, args: append([]string{tool, "./wasm/..."}, differInWasm...)}))
 }
 
-// build makes the site and its downloads. For the fast tier it makes only what `make serve` does,
-// and so reuses the modules that were compiled and compressed for that.
-func (s *session) build() error {
-	if s.part == fastPart {
-		return s.show(compiling(program("go", "run", "./scripts/site", "build", "-preview")))
+// workflowLint leaves out the linters that actionlint would use only where they are installed.
+func (s *session) workflowLint() error {
+	files, err := filepath.Glob(filepath.Join(s.root, ".github", "workflows", "*.yml"))
+	if err != nil {
+		return err
 	}
-	return s.show(compiling(program("go", "run", "./scripts/site", "dist")))
+	args := []string{"go", "run", actionlint, "-shellcheck=", "-pyflakes="}
+	return s.show(compiling(program(append(args, files...)...)))
 }
 
 // modulePrefix starts the import path of each package in this repository.
 const modulePrefix = "kaenlog/"
 
-// tooling matches the packages whose tests are about the build, the checks and the source's rules.
-var tooling = regexp.MustCompile(`^kaenlog/(engine|scripts/(ci|mutate|site)(/.*)?)$`)
-
-// hasPackage reports whether the go check tests a package in this part.
-func (p part) hasPackage(path string) bool {
-	if strings.HasPrefix(path, modulePrefix+programsDir) {
-		return false // their tests are in scripts/klog
-	}
-	return path != compat && (p != fastPart || !tooling.MatchString(path))
-}
-
+// goTests runs what `go test ./...` does, apart from compat. It names only the packages that have
+// a test to run, because Go would compile and link the others for nothing.
 func (s *session) goTests() error {
-	list, err := s.ask(onGoCode("go", "list"))
+	packages, err := s.listPackages()
 	if err != nil {
 		return err
 	}
-	packages := slices.DeleteFunc(strings.Fields(list),
-		func(path string) bool { return !s.part.hasPackage(path) })
-	return s.goTest(nil, packages...)
+	var paths []string
+	for _, p := range packages {
+		if p.ImportPath == compat || !p.hasTests() || s.isRest && !p.usesTiers() {
+			continue
+		}
+		paths = append(paths, p.ImportPath)
+	}
+	return s.goTest(nil, paths...)
+}
+
+// usesTiers reports whether the package can have tests outside the fast tier.
+func (p goPackage) usesTiers() bool {
+	imports := slices.Concat(p.TestImports, p.XTestImports)
+	return slices.Contains(imports, modulePrefix+"scripts/testtier")
 }
 
 // compat compiles what it tests in subprocesses, so Go's test cache cannot tell when to rerun it.
@@ -200,12 +207,14 @@ func (s *session) nextGoTests() error {
 	return errors.Join(native, wasm)
 }
 
+// raceTests includes the fast tier's tests, because `make test` has no race detector.
 func (s *session) raceTests() error {
 	if err := s.require(compiler); err != nil {
 		return err
 	}
-	flags := []string{"-race", "-short", "-skip=" + sequentialSweeps + "|" + programTests}
-	return s.goTest([]string{"CGO_ENABLED=1"}, append(flags, concurrent...)...)
+	flags := []string{"-race", "-run=.", "-skip=" + sequentialSweeps + "|" + programTests}
+	env := []string{"CGO_ENABLED=1", testtier.CI.Env()}
+	return s.goTest(env, append(flags, concurrent...)...)
 }
 
 // differInWasm lists the packages that meet the host, or whose libraries use assembly elsewhere.
@@ -220,11 +229,14 @@ func (s *session) jsTests() error {
 		return err
 	}
 	runner := filepath.Join(goroot, "lib", "wasm", "go_js_wasm_exec")
-	tests := append([]string{"-short", "-skip=" + sequentialSweeps}, differInWasm...)
-	if s.exhaustive {
+	tier := testtier.CI
+	tests := append([]string{"-skip=" + sequentialSweeps}, differInWasm...)
+	if s.isExhaustive() {
+		tier = s.tier
 		tests = []string{"-timeout=30m", "./engine/..."} // property tests are slow in wasm
 	}
-	return s.show(command{env: append(smallEnv(os.Environ()), browserEnv...), only: true,
+	env := slices.Concat(smallEnv(os.Environ()), browserEnv, []string{tier.Env()})
+	return s.show(command{env: env, only: true,
 		args: slices.Concat([]string{"go", "test", "-vet=off", "-exec=" + runner}, tests,
 			[]string{"./wasm/api/...", "./wasm/bridge/..."})})
 }
@@ -246,8 +258,7 @@ func smallEnv(env []string) []string {
 }
 
 func (s *session) repro() error {
-	return s.show(program("go", "run", "./scripts/site", "repro",
-		fmt.Sprintf("-cached=%t", !s.exhaustive)))
+	return s.runBuilder("repro", fmt.Sprintf("-cached=%t", !s.isExhaustive()))
 }
 
 func (s *session) mutations() error { return s.show(program("go", "run", "./scripts/mutate")) }

@@ -86,10 +86,10 @@ func (s *session) require(n need) error {
 
 func (s *session) installTools() error {
 	needs := []need{chromium.need("chromium-headless-shell")}
-	if s.part != fastPart {
+	if !s.isFast() {
 		needs = append(needs, compiler, thaiFonts)
 	}
-	if s.full {
+	if s.isFull() {
 		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, kcat, kafkaPython, pip, venv)
 	}
 	return s.install(needs...)
@@ -216,7 +216,7 @@ func (s *session) installNpm() error {
 	sum := sha256.Sum256(append(lock, version...))
 	const all = "--include=dev"
 	id, which := hex.EncodeToString(sum[:])+" ", all
-	if s.part == fastPart {
+	if s.isFast() {
 		which = "--omit=dev"
 	}
 	stamp := filepath.Join(s.root, "site", filepath.FromSlash(stampName))

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // auditFiles have settings whose verdicts follow from how Kafka behaves, and not from the search.
@@ -31,6 +33,7 @@ var auditClients = []string{"spring-cloud-stream", "smallrye", "connect", "saram
 // The record has the audit's exit statuses, defaults, and JSON names and types; cli.txt has its
 // flags. Its counts, scripts and wording may improve, and so may which problems it finds.
 func TestAuditIsCompatible_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	t.Parallel()
 	k := builtKlog(t)
 	dir := t.TempDir()

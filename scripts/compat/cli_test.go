@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"log"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +14,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"kaenlog/scripts/testtier"
 )
 
 const firstSegment = "00000000000000000000.log"
@@ -33,6 +36,9 @@ var buildKlog = sync.OnceValues(func() ([]byte, error) {
 })
 
 func TestMain(m *testing.M) {
+	if recording != "" && !testtier.Includes(testtier.Full) {
+		log.Fatalf("set %s, or the record would be incomplete", testtier.Full.Env())
+	}
 	var err error
 	if buildDir, err = os.MkdirTemp("", "compat"); err != nil {
 		panic(err)

@@ -18,6 +18,8 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 	"golang.org/x/exp/apidiff"
+
+	"kaenlog/scripts/testtier"
 )
 
 // The API is recorded as Go declarations and not as export data, which people cannot review and
@@ -31,6 +33,7 @@ const jsOnly = "kaenlog/wasm/bridge"
 const nativeOnly = "kaenlog/scripts/kafkatest"
 
 func TestGoAPIIsCompatible_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	t.Parallel()
 	native, js := compiled(t, nil), compiled(t, []string{"GOOS=js", "GOARCH=wasm"})
 	var snapshot txtar.Archive

@@ -15,6 +15,7 @@ import (
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/preset"
 	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/testtier"
 )
 
 // kafkaModeTestdata has the test scripts of Kafka mode's clients and brokers.
@@ -32,6 +33,7 @@ var kafkaModeFolders = map[string]string{
 // A Kafka-mode script keeps its transcripts. Of its story, only the names and types are recorded,
 // because the number and the timing of the headlines, sentences and samples may improve.
 func TestKafkaModeIsCompatible_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	t.Parallel()
 	k := builtKlog(t)
 	if recording != "" {

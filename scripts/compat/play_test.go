@@ -11,6 +11,7 @@ import (
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/testtier"
 )
 
 // scripts have each outcome of a run. The tour also has what no scenario of the course shows.
@@ -68,6 +69,7 @@ func lastBytes(text []byte) string {
 }
 
 func TestScenariosAreCompatible_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	t.Parallel()
 	k := builtKlog(t)
 	features := append(grammar(scenario.NewSession(scenario.Options{})), k.playResults(t)...)

@@ -23,6 +23,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"kaenlog/engine/batch"
+	"kaenlog/scripts/testtier"
 )
 
 // liveBroker is a klog serve process.
@@ -208,6 +209,7 @@ func produceThroughKills(t *testing.T, count int, opts ...kgo.Opt) []string {
 }
 
 func TestIdempotenceSurvivesDroppedAcksAndKills_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const count = 100_000
 	t.Run("with it, each record is stored once and in order", func(t *testing.T) {
 		t.Parallel()

@@ -18,6 +18,8 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -309,6 +311,7 @@ func TestGroupLosesNoRecordAndNoCommitThroughKills(t *testing.T) {
 }
 
 func TestGroupWithTheConsumerProtocolLosesNothingThroughKills_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	t.Parallel()
 	clients := map[string]killClient{"franz-go-uniform": {balancer: kgo.StickyBalancer()}}
 	if allClients() {

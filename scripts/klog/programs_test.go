@@ -16,6 +16,7 @@ import (
 	"kaenlog/scripts/internal/procgroup"
 	"kaenlog/scripts/site/program"
 	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/testtier"
 )
 
 // lessonPrograms is what the lessons offer in one language under "In your code".
@@ -88,8 +89,9 @@ func TestLessonProgramsNameTheClientsThatAreTested(t *testing.T) {
 }
 
 func TestLessonProgramsRunInGo_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	language := loadLessonPrograms(t, "go")
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		// A reader's setup needs the network. The repository's module has the same client.
 		language.Setup = nil
 		language.Contents["go.mod"] = readRootFile(t, "go.mod")

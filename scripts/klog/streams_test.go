@@ -20,6 +20,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -229,7 +231,7 @@ func (r *streamsRun) readCounts(level kgo.IsolationLevel) wordCounts {
 // returns the input once the application has counted it all and has stopped.
 func (r *streamsRun) countThroughKills(moments []moment) (input map[string]int) {
 	kills := 10
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		kills = 1
 	}
 	stopFeeding := r.feed()

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"kaenlog/scripts/internal/procgroup"
+	"kaenlog/scripts/testtier"
 )
 
 // mutation is one wrong change and the tests that must notice it.
@@ -178,7 +179,7 @@ func (r runner) test(ctx context.Context, b build, m mutation) (result, error) {
 	cmd.Dir = r.root
 	// A property test that fails need not look for a shorter failure, and must not save it.
 	cmd.Env = append(os.Environ(), switchVariable+"="+b.on, "RAPID_SHRINKTIME=1ns",
-		"RAPID_NOFAILFILE=true")
+		"RAPID_NOFAILFILE=true", testtier.Full.Env())
 	// The go command leaves its test programs running when it is killed: end the whole group.
 	procgroup.CancelWith(cmd, syscall.SIGKILL)
 	cmd.WaitDelay = 5 * time.Second

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"kaenlog/scripts/internal/tree"
+	"kaenlog/scripts/testtier"
 )
 
 // repository makes a module with one package and its test.
@@ -33,7 +34,9 @@ func Wait(n int) int { for n < 0 { }; return n }
 `,
 		"sum/sum_test.go": `package sum
 
-import "testing"
+import (
+	"testing"
+)
 
 func TestSumAdds(t *testing.T) {
 	if Sum(2, 3) != 5 {
@@ -64,7 +67,8 @@ func change(name, before, after string, packages ...string) mutation {
 		edits: []edit{{"sum/sum.go", before, after}}}
 }
 
-func TestEachKindOfEndIsTold(t *testing.T) {
+func TestEachKindOfEndIsTold_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	root := repository(t)
 	var progress bytes.Buffer
 	r := runner{root: root, jobs: 2, timeout: 3 * time.Second, progress: &progress}
@@ -105,7 +109,8 @@ func TestEachKindOfEndIsTold(t *testing.T) {
 	}
 }
 
-func TestAMutationThatDoesNotCompileSpoilsNoOther(t *testing.T) {
+func TestAMutationThatDoesNotCompileSpoilsNoOther_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	r := runner{root: repository(t), jobs: 2, timeout: time.Minute, progress: io.Discard}
 	results, err := r.all(t.Context(), []mutation{
 		change("does not compile", "a + b", "a + c", "./sum"),
@@ -163,7 +168,8 @@ func TestEveryMutationAppliesToTheSource(t *testing.T) {
 	}
 }
 
-func TestTestsThatFailAnywayAreAnError(t *testing.T) {
+func TestTestsThatFailAnywayAreAnError_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	root := repository(t)
 	file := filepath.Join(root, "other", "other_test.go")
 	text := "package other\n\nimport \"testing\"\n\n" +

@@ -62,7 +62,7 @@ func StartCluster(t testing.TB, o realkafka.ClusterOptions) *realkafka.Cluster {
 
 // howToRecord names the command that records the answers of this test alone.
 func howToRecord(t testing.TB, version string) string {
-	env := "REAL_KAFKA=1 UPDATE_GOLDEN=1"
+	env := "TEST_TIER=full REAL_KAFKA=1 UPDATE_GOLDEN=1"
 	if version != recording.ReferenceVersion {
 		env += " KAFKA_VERSION=" + version
 	}

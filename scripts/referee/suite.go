@@ -14,6 +14,7 @@ import (
 
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/internal/tree"
+	"kaenlog/scripts/testtier"
 )
 
 // Absent is the value in a Diff of the side that has no such fact.
@@ -65,7 +66,11 @@ func (s *Suite) keeps(d Diff) (kept bool) {
 // Main is a suite's TestMain. It runs the tests, checks s.Kept against the table, and exits.
 func (s *Suite) Main(m *testing.M) {
 	status := m.Run()
-	complete := status == 0
+	if Live() && testtier.HasSkipped() {
+		fmt.Printf("--- FAIL: some tests did not ask Kafka: set %s\n", testtier.Full.Env())
+		status = 1
+	}
+	complete := status == 0 && !testtier.HasSkipped()
 	for _, filter := range []string{"test.run", "test.skip", "test.list"} {
 		complete = complete && flag.Lookup(filter).Value.String() == ""
 	}

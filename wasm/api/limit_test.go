@@ -6,6 +6,7 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/demo/golden"
+	"kaenlog/scripts/testtier"
 )
 
 // The most that a page's flags make a demo do.
@@ -42,6 +43,7 @@ func TestTheLongestDemosAreFarFromThePagesLimit(t *testing.T) {
 }
 
 func TestADemoEndsAtItsLimitAndTheNextCallWorks_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, dir := range [][]demo.Set{nil, {{Name: "dir", Text: "d"}}} {
 		for _, spec := range demo.Specs() {
 			given := append(goldenSet(spec), dir...)

@@ -14,6 +14,7 @@ import (
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
 	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/testtier"
 )
 
 var suite = &referee.Suite{Name: "cluster", Kept: map[string]func(referee.Diff) bool{
@@ -90,6 +91,7 @@ func readScripts(t *testing.T) (scripts []script) {
 }
 
 func TestScriptsHoldOnKafkaAndOnOurEngine_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	scripts := readScripts(t)
 	slices.SortStableFunc(scripts, func(a, b script) int { return cmp.Compare(a.turn, b.turn) })
 	var alone, together []script
@@ -146,7 +148,8 @@ func playUntilItHolds(t *testing.T, name string, p *plan, kafka *servers) record
 	}
 }
 
-func TestEveryRecordingHasAScript(t *testing.T) {
+func TestEveryRecordingHasAScript_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	scripts := append(readScripts(t), incidentScripts(t)...)
 	for _, pattern := range []string{"*.txt", "course/*.txt"} {
 		files, err := fs.Glob(os.DirFS("testdata"), pattern)

@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
+	"kaenlog/scripts/testtier"
 )
 
 // reading is the value of a probe in one run.
@@ -143,6 +144,7 @@ func TestCommitsWithAToleranceAreComparedByTheirProgress(t *testing.T) {
 }
 
 func TestRandomGroupsArePlayableAndHaveEveryChange_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	all := ""
 	for seed := uint64(1); seed <= 20; seed++ {
 		script := newGroupHistory(seed).script()

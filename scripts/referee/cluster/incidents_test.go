@@ -12,6 +12,7 @@ import (
 	"kaenlog/scripts/referee/lessons"
 	"kaenlog/scripts/site/incident"
 	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/testtier"
 )
 
 // incidentClusters exceeds parallelClusters, because incidents are long and have little traffic.
@@ -34,6 +35,7 @@ func incidentScripts(t *testing.T) (scripts []script) {
 
 // Each set of broker settings has its share of the clusters, so that none starts while others play.
 func TestIncidentsHoldOnKafkaAndOnOurEngine_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	scripts := incidentScripts(t)
 	bySettings := map[string][]script{}
 	lengthMs := map[script]int64{}

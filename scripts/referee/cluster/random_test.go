@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/referee"
 	"kaenlog/scripts/referee/lessons"
+	"kaenlog/scripts/testtier"
 )
 
 const faultsPerHistory = 7
@@ -162,6 +163,7 @@ func TestRandomHistoriesHoldOnKafka(t *testing.T) {
 }
 
 func TestRandomHistoriesArePlayableAndHaveEveryFault_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	all := ""
 	for seed := uint64(1); seed <= 20; seed++ {
 		script := randomHistory(t, seed)

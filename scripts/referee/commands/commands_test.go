@@ -15,6 +15,7 @@ import (
 	"kaenlog/scripts/referee"
 	"kaenlog/scripts/site/program"
 	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -60,6 +61,7 @@ func TestEveryLessonWithCommandsIsTested(t *testing.T) {
 }
 
 func TestCommandsShowWhatTheLessonSays_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	var errs source.Errors
 	programs, _ := program.Load(os.DirFS(repoDir), &errs)
 	if err := errs.Err(); err != nil {

@@ -14,6 +14,7 @@ import (
 	"kaenlog/scripts/internal/realkafka"
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -38,6 +39,7 @@ func TestCases(t *testing.T) {
 }
 
 func TestRecordedSeeds_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for seed := range uint64(recordedSeeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			compare(t, fmt.Sprintf("seeds/%02d", seed), randomScript(seed, stepsPerSeed), true)
@@ -60,7 +62,7 @@ func TestTransactionSeeds(t *testing.T) {
 	seeds := uint64(recordedTransactionSeeds)
 	if referee.Live() {
 		seeds += liveTransactionSeeds
-	} else if testing.Short() {
+	} else if !testtier.Includes(testtier.Full) {
 		seeds /= 4
 	}
 	for seed := range seeds {

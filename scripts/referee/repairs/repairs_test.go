@@ -11,6 +11,7 @@ import (
 	"kaenlog/scripts/internal/realkafka"
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
+	"kaenlog/scripts/testtier"
 )
 
 var suite = referee.Suite{Name: "repairs"}
@@ -28,6 +29,7 @@ type stopped struct {
 }
 
 func TestKafkaServesWhatTheManualRepaired_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	var s stopped
 	if referee.Live() {
 		s.bin = buildKlog(t)

@@ -13,6 +13,7 @@ import { elementOn, integrityOf, shared, watch } from "../support/element.js";
 import { identical } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
+import { isExhaustive } from "../support/tier.js";
 import { test } from "../support/ways-hosts.js";
 import { blog, book, filledIn } from "../support/ways-out.js";
 import { buildByHugo, buildByNpm, copied, copyOf, examples, filesOf, installGenerators, markdown,
@@ -202,8 +203,7 @@ test.describe("generators from npm @generator", () => {
 });
 
 test.describe("larger generators from npm @generator", () => {
-  test.skip(process.env.BROWSER_TESTS !== "all",
-    "they take 500 MB and minutes to install: make browsers has them");
+  test.skip(!isExhaustive, "they take 500 MB and minutes to install: make browsers has them");
 
   test.beforeAll(async () => {
     test.setTimeout(30 * MINUTE);

@@ -1,18 +1,31 @@
-// How much a test covers, as scripts/ci asks for it. See docs/testing.md.
+// Reads TEST_TIER, the switch that adds slower tests to a run. See docs/testing.md.
 
 import { test } from "node:test";
 
+/** Each includes those before it. scripts/testtier has the same list for the Go tests. */
+const TIERS = ["fast", "ci", "full", "exhaustive"];
+
+export const tier = process.env.TEST_TIER || "fast";
+if (!TIERS.includes(tier)) {
+  throw new Error(`invalid TEST_TIER "${tier}": use one of ${TIERS.join(", ")}`);
+}
+
 /** `make browsers` and `scripts/ci -exhaustive`: every variant of a check. */
-export const isExhaustive = process.env.BROWSER_TESTS === "all";
+export const isExhaustive = tier === "exhaustive";
 
 /** `make test-all`, or more. */
-export const isFull = isExhaustive || process.env.TEST_TIER === "full";
+export const isFull = isExhaustive || tier === "full";
 
-/** `make test` and `make quick`. */
-const isFast = process.env.TEST_TIER === "fast";
-
-/** Declares a Node test of the CI tier: a sweep, or a test that takes over two seconds. */
-export const ciTest = isFast ? test.skip : test;
+/**
+ * Declares a Node test of the CI tier: a sweep, or a test that takes over two seconds. CI selects
+ * these by the tag in their names, so that it does not repeat the fast tier.
+ * @param {string} name
+ * @param {(t: import("node:test").TestContext) => void | Promise<void>} body
+ */
+export function ciTest(name, body) {
+  const skip = tier === "fast" && "set TEST_TIER=ci to run this test";
+  return test(`${name} @ci`, { skip }, body);
+}
 
 /** Declares a Node test of the full tier. */
 export const fullTest = isFull ? test : test.skip;

@@ -244,7 +244,7 @@ const busyMember = (protocol, rate = "0") => [CLUSTER.replace("partitions=3", "p
   `consumer k3 --group g group.protocol=${protocol}`, "wait 20s", "rate k2 50/s", "wait 15s"];
 const AS_LESSON = { isLesson: true, isCompact: true, isFinished: true };
 
-test("a lesson draws who owns what, if a member joins while another is stuck", async () => {
+ciTest("a lesson draws who owns what, if a member joins while another is stuck", async () => {
   const wordsAt = (recording, ms) =>
     timeline().picture(frameAt(recording, ms, AS_LESSON)).svg.props["aria-label"];
   const classic = await record(busyMember("classic"));

@@ -91,7 +91,7 @@ ciTest("the course's exercises can be solved with their buttons", () => {
   })));
 });
 
-test("check reads raw blocks, nested Markdown and components", () => {
+ciTest("check reads raw blocks, nested Markdown and components", () => {
   const on = (line) => new RegExp(`:${line}: unknown command "sned"`);
   check({
     "myst.md": [["```{raw} html", WRONG, "```", ":::{raw} html", "<klog-playground", "", ">sned",

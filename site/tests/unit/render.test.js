@@ -106,7 +106,7 @@ const render = (line, input = "") => spawnSync(process.execPath,
   [join(dist, "embed/klog-cli.mjs"), "render", ...line.split(" ")],
   { cwd: folder, input, encoding: "utf8" });
 
-test("a lesson's steps, key events, icons and language apply", async () => {
+ciTest("a lesson's steps, key events, icons and language apply", async () => {
   const recording = await record("send tea", "send rice", Array(3).fill("send soup"));
   assert.equal(render("lesson.md#shop --step 1 --lang en").stdout,
     draw(recording, "stage", 4, { start: 2, from: 2, key: "append 1", icons: { app: "till" } }));

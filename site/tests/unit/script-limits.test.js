@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
 import { exceedsScriptLimits } from "../../ui/playground/limits.js";
 import { dist } from "../support/dist.js";
+import { ciTest } from "../support/tier.js";
 
-test("the smallest script that the page refuses is over a limit of the engine", async (context) => {
+ciTest("the smallest script that the page refuses exceeds an engine limit", async (context) => {
   const { loadKlog } = await import(pathToFileURL(join(dist, "klog.mjs")).href);
   const klog = await loadKlog({ worker: false });
   context.after(() => klog.stop());

@@ -19,6 +19,7 @@ import (
 	"kaenlog/engine/scenario"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
+	"kaenlog/scripts/testtier"
 	"kaenlog/wasm/internal/inspector"
 )
 
@@ -137,6 +138,7 @@ func equal(t *testing.T, what string, got, want any) {
 }
 
 func TestOneFileAgreesWithDumpAndRecover_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	healthy := log(250, 1)
 	for story, c := range map[string]struct {
 		data         []byte
@@ -339,6 +341,7 @@ func generated(count, nth int64, reads *int) inspector.File {
 }
 
 func TestAllocationDoesNotGrowWithTheFile_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	allocated := func(count int64) (uint64, report) {
 		var before, after runtime.MemStats
 		reads := 0

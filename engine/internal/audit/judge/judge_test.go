@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/search"
 	"kaenlog/engine/internal/audit/settings"
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -78,6 +79,7 @@ func TestEachGroup(t *testing.T) {
 }
 
 func TestCausesQuestionsAndRemedies_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const librdkafka = "from confluent_kafka import *\n"
 	check(t, 1, map[string]string{
 		"acks=all": "lost:undecided unavailable:undecided replication.factor? " +
@@ -105,6 +107,7 @@ func TestCausesQuestionsAndRemedies_CI(t *testing.T) {
 }
 
 func TestTwoFaults_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	check(t, 2, map[string]string{
 		careful: "duplicated:careful reordered:careful repeated:careful unavailable:careful",
 

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/audit/settings"
+	"kaenlog/scripts/testtier"
 )
 
 var pruningSeeds = flag.Uint64("seeds", 24, "random settings for TestPruningChangesNoVerdict")
@@ -88,8 +89,9 @@ func checkPruning(t *testing.T, words string) {
 }
 
 func TestPruningChangesNoVerdict_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	all := []string{spring}
-	if !testing.Short() {
+	if testtier.Includes(testtier.Full) {
 		all = append(all, careful, careful+oneInFlight, careful+"retries=100", careless+spring,
 			plain+"acks=0", librdkafka, "min.insync.replicas=3", "replication.factor=1",
 			"replication.factor=1 auto.offset.reset=none linger.ms=500 retries=1",

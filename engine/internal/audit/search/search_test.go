@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/audit/settings"
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/scripts/testtier"
 )
 
 // never stands for more faults than any test searches with.
@@ -92,7 +93,7 @@ func check(t *testing.T, words string, faults int, want map[Problem]int) []Verdi
 }
 
 func depth() int {
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		return 1
 	}
 	return 2
@@ -120,6 +121,7 @@ func reasoned(acks string, isIdempotent bool, replicas, minISR int) map[Problem]
 }
 
 func TestVerdictsFollowFromKafkasGuarantees_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, acks := range []string{"0", "1", "all"} {
 		for _, isIdempotent := range []bool{false, true} {
 			for _, n := range [][2]int{{1, 1}, {2, 1}, {2, 2}, {3, 1}, {3, 2}, {3, 3}} {
@@ -159,6 +161,7 @@ func TestDefaultsAreThoseOfKafkaMode(t *testing.T) {
 }
 
 func TestOtherSettingsChangeTheVerdict_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const earliest = " auto.offset.reset=earliest"
 	for words, want := range map[string]map[Problem]int{
 		plain + "retries=0":                     {Duplicated: never},
@@ -217,6 +220,7 @@ func TestOnlyAFindingThatNeedsItIsFresh(t *testing.T) {
 
 // A history that ended early could miss a loss, or report one that a returning broker would undo.
 func TestEveryHistorySettlesAtTheEndsOfAllRanges_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	least, most := "delivery.timeout.ms=2", "min.insync.replicas=9"
 	for name := range ranges {
 		least += " " + name + "=1"
@@ -246,6 +250,7 @@ func TestASendWithoutRetriesFailsAfterOneFault(t *testing.T) {
 }
 
 func TestASendFailsOnlyIfTheProducerGivesUpEarly_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for words, want := range map[string]int{
 		"":                                         never,
 		plain + "acks=0":                           never,
@@ -274,6 +279,7 @@ func TestAnOutageThatTheSearchProlongsIsNoFailedSend(t *testing.T) {
 }
 
 func TestCarefulFaultsAreWhatASearchFinds_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	want := map[Problem]int{}
 	for _, p := range Problems {
 		want[p] = CarefulFaults(p)

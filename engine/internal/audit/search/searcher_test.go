@@ -9,6 +9,7 @@ import (
 	"weak"
 
 	"kaenlog/engine/internal/audit/settings"
+	"kaenlog/scripts/testtier"
 )
 
 const careless = plain + "acks=1 "
@@ -53,6 +54,7 @@ func TestAVerdictDependsOnlyOnItsQuery(t *testing.T) {
 }
 
 func TestAVerdictOfTwoFaultsDependsOnlyOnItsQuery_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkIndependence(t, slices.Concat(ask("", 1, Problems...), ask(careless, 2, Problems...),
 		ask("", 2, Problems...)))
 }
@@ -155,6 +157,7 @@ func TestOneCollectionFreesAHistory(t *testing.T) {
 }
 
 func TestMemoryDoesNotGrowWithTheHistories_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	var heaps []uint64
 	measure := func(tasks []string, p Progress) ([]string, error) {
 		var m runtime.MemStats

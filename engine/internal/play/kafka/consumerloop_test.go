@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/scripts/testtier"
 )
 
 // loopEvents plays the commands between semicolons in Kafka mode, and returns what has happened.
@@ -99,6 +100,7 @@ func randomGroupHistory(seed uint64) string {
 }
 
 func TestAGroupRecoversAndSkipsNothing_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for seed := range uint64(8) {
 		script := randomGroupHistory(seed)
 		whole := loopEvents(t, script, run.Options{Story: true})

@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/scripts/testtier"
 )
 
 // The times in the comments were observed on Kafka 4.1.0, with Java's consumer.
@@ -70,6 +71,7 @@ func TestConsumerProtocolLeaves(t *testing.T) {
 }
 
 func TestConsumerProtocolWithABusyMember_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	scripts := map[string]string{}
 	for _, style := range []string{"--auto-commit", "--commit after"} {
 		// One partition at 11 s, and the other at 61 to 62 s. That depends on the heartbeats' phase.

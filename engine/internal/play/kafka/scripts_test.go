@@ -8,6 +8,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/run"
+	"kaenlog/scripts/testtier"
 )
 
 // play runs a script, and passes each event to observe. Any error fails the test, and so does an
@@ -45,6 +46,7 @@ func readScript(t *testing.T, path string) string {
 
 // Each script checks itself with its expect lines.
 func TestKafkaModeScripts_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	paths, _ := filepath.Glob("testdata/*.klog")
 	if paths == nil {
 		t.Fatal("found no scripts")

@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/scripts/testtier"
 )
 
 // sendHistory is what expect cannot see of a Java producer.
@@ -209,6 +210,7 @@ func TestSenderOutcomes(t *testing.T) {
 }
 
 func TestSenderCallsBackOnceWhateverHappens_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	settings := []string{"acks=1", "retries=2", "max.in.flight.requests.per.connection=1",
 		"batch.size=100 buffer.memory=400 max.block.ms=300", "linger.ms=0 retry.backoff.ms=0", ""}
 	faults := []string{"drop-request", "drop-response", "delay=300ms", "delay=2s", "error=6",

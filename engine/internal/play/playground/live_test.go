@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 const three = "config mode=kafka replicas=3\n"
@@ -46,10 +48,11 @@ func needsWholeAnswer(press, before, after string) bool {
 }
 
 func TestARunEqualsTheReplayOfItsScript_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	starts := []string{shop, shop + "wait 3s\n", three, "config mode=kafka min.insync.replicas=2\n",
 		three + "config segment.bytes=400 retention.ms=5s\nload 2/s --keys 3\nproducer b\n"}
 	seeds := 30
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		seeds = 5
 	}
 	for seed := range seeds {
@@ -206,9 +209,7 @@ func TestSettingsShowWhatIsInEffect(t *testing.T) {
 }
 
 func TestARunEndsAtItsLimit(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it takes seconds")
-	}
+	testtier.Require(t, testtier.Full)
 	largest := strings.Replace(shop, "replicas=3 partitions=3", "replicas=5 partitions=12", 1)
 	for _, c := range []struct{ script, end, want string }{
 		{three + "wait 1s\n", "wait 1200s\n", "20 minutes"},
@@ -228,9 +229,7 @@ func TestARunEndsAtItsLimit(t *testing.T) {
 }
 
 func TestASettingCannotMakeARunTooLongToReplay(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it takes seconds")
-	}
+	testtier.Require(t, testtier.Full)
 	p := &page{t: t, engine: New(),
 		reply: reply{Script: strings.Replace(shop, "partitions=3", "partitions=12", 1) + "wait 8m\n"}}
 	if got := p.do("replicas=5"); !strings.Contains(got.Refusal, "too long to replay") {
@@ -254,9 +253,7 @@ func secondsAfter(t testing.TB, minutes int) func() {
 }
 
 func TestTheCostOfATickDoesNotGrowWithThePast(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it takes seconds")
-	}
+	testtier.Require(t, testtier.Full)
 	allocations := func(minutes int) uint64 {
 		var before, after runtime.MemStats
 		work := secondsAfter(t, minutes)

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"kaenlog/engine/batch"
+	"kaenlog/scripts/testtier"
 )
 
 type reportedBatch struct {
@@ -53,6 +54,7 @@ func (b reportedBroker) apply(files map[string][]reportedBatch) {
 }
 
 func TestTheStepsAddUpToEachBrokersLog_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	histories := rapid.Custom(func(t *rapid.T) string {
 		return runClusterHistory(t, "epoch").script()
 	})

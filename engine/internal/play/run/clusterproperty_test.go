@@ -15,6 +15,7 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
+	"kaenlog/scripts/testtier"
 )
 
 // clusterHistory draws commands that suit the cluster's state, and checks it after each one.
@@ -359,6 +360,7 @@ func (h *clusterHistory) script() string { return strings.Join(h.lines, "\n") }
 //   - convergence: always, healed brokers catch up and rejoin the ISR.
 //   - model: always, and in the other kinds of history too: see probe.
 func TestRandomClustersKeepTheInvariants_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	rapid.Check(t, func(t *rapid.T) {
 		if h := runClusterHistory(t, "epoch"); h.fault != "" {
 			t.Fatalf("%s\n# failure.klog\n%s", h.fault, h.script())
@@ -367,6 +369,7 @@ func TestRandomClustersKeepTheInvariants_CI(t *testing.T) {
 }
 
 func TestRandomClustersLoseRecordsUnderTheOldTruncationRule_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	histories := rapid.Custom(func(t *rapid.T) *clusterHistory {
 		return runClusterHistory(t, "high-watermark")
 	})

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/event"
+	"kaenlog/scripts/testtier"
 )
 
 var (
@@ -81,10 +82,12 @@ func recoversWithOneOwner(s *trial, h faultHistory) error {
 }
 
 func TestConsumerProtocolRecoversWithOneOwner_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(recoversWithOneOwner).check(t, 60, (*faultWriter).churn)
 }
 
 func TestConsumerProtocolSurvivesBrokerFaults_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(recoversWithOneOwner).check(t, 40, func(w *faultWriter) faultHistory {
 		h := w.hosted(3)
 		h.setup = append(h.setup, "consumer eve --group cooks") // a restart can end a static member
@@ -100,6 +103,7 @@ func (w *faultWriter) anyConsumerProtocol() faultHistory {
 }
 
 func TestConsumerProtocolMatchesTheModelAfterEachLine_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(modelMatchesAfterEachLine).check(t, 30, func(w *faultWriter) faultHistory {
 		h := w.anyConsumerProtocol()
 		w.insert(&h, "consumer classic --group cooks")
@@ -108,10 +112,12 @@ func TestConsumerProtocolMatchesTheModelAfterEachLine_CI(t *testing.T) {
 }
 
 func TestConsumerProtocolIsTheSameWhenWatched_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(isTheSameWhenWatched).check(t, 10, (*faultWriter).anyConsumerProtocol)
 }
 
 func TestConsumerProtocolIsToldWithoutClassicTerms_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for seed := range 8 {
 		h := newFaultWriter(seed).anyConsumerProtocol()
 		h.add("show groups", "show offsets", "describe groups", "logs ann", "logs bob")
@@ -156,6 +162,7 @@ var moveClaims = []headlineClaim{
 }
 
 func TestConsumerProtocolHeadlinesFollowFromWhatHappened_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	seen := map[string]bool{}
 	for seed := range 24 {
 		w := newFaultWriter(seed)

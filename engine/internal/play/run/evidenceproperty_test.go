@@ -14,6 +14,7 @@ import (
 
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/view/storytest"
+	"kaenlog/scripts/testtier"
 )
 
 func TestEvidenceAgreesWithExpectHoweverWaitsAreSplit(t *testing.T) {
@@ -21,6 +22,7 @@ func TestEvidenceAgreesWithExpectHoweverWaitsAreSplit(t *testing.T) {
 }
 
 func TestEvidenceAgreesWithExpectHoweverWaitsAreSplit_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkRandomEvidence(t, 3, 30)
 }
 

@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/event"
+	"kaenlog/scripts/testtier"
 )
 
 func TestTheOutputLimitStopsACommandWhileItRuns_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const stuck = " replica.lag.time.max.ms=365d; producer p --transactional; txn begin; send tea; " +
 		"replicate; isolate B; txn commit; "
 	waiting := func(n int) string {

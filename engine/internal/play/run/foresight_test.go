@@ -3,6 +3,8 @@ package run
 import (
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // playWithin plays a script in Kafka mode with a low limit on operations, which is quick to reach.
@@ -46,6 +48,7 @@ func TestLaterWaitsThatCannotFitAreRefusedEarly(t *testing.T) {
 }
 
 func TestWaitsThatFitAreNotRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const eager = "consumer ann --group cooks heartbeat.interval.ms=50 "
 	hour, hours := strings.Repeat("wait 5m\n", 12), strings.Repeat("wait 5m\n", 60)
 	for name, script := range map[string]string{

@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/scripts/testtier"
 )
 
 // groupHistory draws commands for members and the things around them.
@@ -251,6 +252,7 @@ func runGroupHistory(t *rapid.T, counts map[string]int) *groupHistory {
 //   - settled: once the faults end, every running member is in the current generation, and each
 //     partition has one owner. After a static member's restart it may have none, as in Kafka.
 func TestRandomGroupsKeepTheInvariants_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	counts := map[string]int{}
 	rapid.Check(t, func(t *rapid.T) {
 		if h := runGroupHistory(t, counts); h.fault != "" {
@@ -258,7 +260,7 @@ func TestRandomGroupsKeepTheInvariants_CI(t *testing.T) {
 		}
 	})
 	t.Log(counts)
-	if flag.Lookup("rapid.seed").Value.String() != "1" || testing.Short() {
+	if flag.Lookup("rapid.seed").Value.String() != "1" || !testtier.Includes(testtier.Full) {
 		return // only the default run is known to reach them all
 	}
 	for _, what := range []string{"a session expires", "a rebalance times out", "a poll interval ends",

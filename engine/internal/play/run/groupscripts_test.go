@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
+
+	"kaenlog/scripts/testtier"
 )
 
 // forEachGroupScript runs a subtest for each script of package step's TestGroups.
@@ -28,9 +30,7 @@ func TestTheModelOfEachGroupScriptMatchesTheCluster(t *testing.T) {
 }
 
 func TestTheStoryOfEachGroupScriptAddsUpToTheEngine(t *testing.T) {
-	if testing.Short() {
-		t.Skip("the short tier has the course's scenarios and a few random groups")
-	}
+	testtier.Require(t, testtier.Full) // lower tiers have the course and random groups
 	forEachGroupScript(t, func(t *testing.T, script string) {
 		CheckStoryOf(t, strings.ReplaceAll(script, "\n", "; "))
 	})

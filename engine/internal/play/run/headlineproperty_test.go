@@ -10,14 +10,16 @@ import (
 
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/storytest"
+	"kaenlog/scripts/testtier"
 )
 
 // These tests play random histories, and check the headline after every line and every second.
 // headlineclaims_test.go has what each sentence claims.
 
 func TestHeadlinesFollowFromWhatHappened_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	seeds := 300
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		seeds = 40
 	}
 	seen := map[string]bool{}
@@ -44,7 +46,7 @@ func TestHeadlinesFollowFromWhatHappened_CI(t *testing.T) {
 			strings.Join(slices.Concat(history.setup, history.faults), "\n"))
 	}
 	for _, c := range headlineClaims {
-		if !testing.Short() && !seen[c.pattern.String()] {
+		if testtier.Includes(testtier.Full) && !seen[c.pattern.String()] {
 			t.Errorf("no history has a headline that matches %s", c.pattern)
 		}
 	}

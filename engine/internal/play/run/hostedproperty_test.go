@@ -10,6 +10,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"
+	"kaenlog/scripts/testtier"
 )
 
 // hosted returns a survivable history whose groups live on the brokers. Their members commit only
@@ -111,6 +112,7 @@ func TestHostedGroupsRecoverAndSkipNothing(t *testing.T) {
 }
 
 func TestHostedGroupsRecoverAndSkipNothing_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(groupsRecover).check(t, 200, func(w *faultWriter) faultHistory { return w.hosted(3) })
 }
 
@@ -145,10 +147,12 @@ func keepsCommits(s *trial, h faultHistory) error {
 }
 
 func TestThreeOffsetsReplicasKeepAcknowledgedCommits_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(keepsCommits).check(t, 100, func(w *faultWriter) faultHistory { return w.hosted(3) })
 }
 
 func TestOneOffsetsReplicaCanLoseAcknowledgedCommits_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for seed := range 200 {
 		_, err := property(keepsCommits).try(newFaultWriter(seed).hosted(1))
 		if err == errCommitLost {
@@ -159,9 +163,11 @@ func TestOneOffsetsReplicaCanLoseAcknowledgedCommits_CI(t *testing.T) {
 }
 
 func TestTheModelMatchesHostedGroupsAfterEachLine_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(modelMatchesAfterEachLine).check(t, 40, (*faultWriter).recklessWithGroups)
 }
 
 func TestHostedGroupsAreTheSameWhenWatchedWithTheirWaitsSplit_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(isTheSameWhenWatched).check(t, 15, (*faultWriter).recklessWithGroups)
 }

@@ -19,6 +19,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/scripts/testtier"
 )
 
 var errAcknowledgedLost = errors.New("an acknowledged record is lost")
@@ -159,12 +160,14 @@ func losesNothing(s *trial, h faultHistory) error {
 }
 
 func TestKafkaModeLosesNothingAcknowledged_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(losesNothing).check(t, 300,
 		func(w *faultWriter) faultHistory { return w.survivable("", "") })
 }
 
 // A partition takes any sequence from a producer that it does not know, hence the first batch.
 func TestKafkaModeKeepsOrderWithoutDuplicatesAfterTheFirstBatch_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(func(s *trial, h faultHistory) error {
 		return cmp.Or(s.play(h), s.run("expect duplicated= reordered="))
 	}).check(t, 100, func(w *faultWriter) faultHistory {
@@ -189,6 +192,7 @@ func TestKafkaModeLosesRecordsWithWeakerSettings(t *testing.T) {
 }
 
 func TestKafkaModesModelMatchesTheDisksAfterEachLine_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(modelMatchesAfterEachLine).check(t, 40, (*faultWriter).reckless)
 }
 
@@ -219,6 +223,7 @@ func eventsOf(s *Session) *[]event.Event {
 }
 
 func TestKafkaModeIsTheSameWhenWatchedWithItsWaitsSplit_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	property(isTheSameWhenWatched).check(t, 20, (*faultWriter).reckless)
 }
 

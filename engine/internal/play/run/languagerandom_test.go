@@ -10,6 +10,7 @@ import (
 
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/scripts/testtier"
 )
 
 func (w *scriptWriter) anyKafkaConfig() string {
@@ -82,8 +83,9 @@ func (w *scriptWriter) anyKafkaLine(s *Session) string {
 
 // A command either runs or is refused beforehand, and the echo is a script with the same output.
 func TestAnyCommandOfKafkaModeRunsOrIsRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	scripts := uint64(400)
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		scripts = 24
 	}
 	for seed := range scripts {

@@ -14,6 +14,7 @@ import (
 
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 // The default run is the same every time. Others: -rapid.seed=0 (random) -rapid.checks=100000.
@@ -261,6 +262,7 @@ type fetched struct {
 //  5. Always: a replay gives the same transcript, JSON and files.
 //  6. Always, after a restart that truncates: klog verify passes the export.
 func TestRandomScenariosKeepTheInvariants_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	rapid.Check(t, func(t *rapid.T) {
 		h := randomHistory(t)
 		script := strings.Join(h.lines, "\n") + "\n"

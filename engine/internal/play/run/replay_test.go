@@ -11,10 +11,12 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/story"
+	"kaenlog/scripts/testtier"
 )
 
 // The replay begins after the run has ended, so it also fails if an event changes later.
 func TestEventsAloneTellTheSameStory_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	files, _ := filepath.Glob("../../../../site/content/scenarios/*.klog")
 	if len(files) == 0 {
 		t.Fatal("no scenarios")

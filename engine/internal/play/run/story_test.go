@@ -12,6 +12,7 @@ import (
 
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/view/storytest"
+	"kaenlog/scripts/testtier"
 )
 
 func storyOf(t testing.TB, s *Session) storytest.Story {
@@ -258,6 +259,7 @@ func (want *truth) check(state storytest.State) error {
 }
 
 func TestTheStoryOfEachCourseScenarioAddsUpToTheFiles_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	names, _ := filepath.Glob("../../../../site/content/scenarios/*.klog")
 	manual, err := os.ReadFile("../../../../site/docs/step-json.md")
 	if len(names) == 0 || err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/view/storytest"
+	"kaenlog/scripts/testtier"
 )
 
 // told plays a script, in which "; " also ends a line.
@@ -32,6 +33,7 @@ func finalState(t *testing.T, script string) (events []storytest.Event, state st
 }
 
 func TestACommandIsImpossibleExactlyIfItFails_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	names := []string{"config", "expect", "show", "describe", "logs"}
 	for _, script := range []string{"", "send tea; crash; tear 1; restart --no-truncate",
 		"config replicas=2 partitions=2; send tea; crash A; elect B",

@@ -10,6 +10,7 @@ import (
 
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/storytest"
+	"kaenlog/scripts/testtier"
 )
 
 // statesOf yields the state after each step. It is the same one each time.
@@ -38,9 +39,10 @@ func expected(s *Session, name string) (string, bool) {
 }
 
 func TestTotalsAndSamplesAgreeWithExpect_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const names = "acknowledged failed acknowledged-lost duplicated lag slowest-ack"
 	seeds, harmed := uint64(150), map[string]bool{}
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		seeds = 30
 	}
 	for seed := range seeds {

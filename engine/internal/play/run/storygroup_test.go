@@ -8,6 +8,7 @@ import (
 
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/view/storytest"
+	"kaenlog/scripts/testtier"
 )
 
 // groupFacts asks the coordinator and the members for their state.
@@ -89,8 +90,9 @@ func (w *scriptWriter) nextInGroup(s *Session) string {
 }
 
 func TestTheStoriesOfRandomGroupsAddUpToTheEngine_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	scripts := uint64(90)
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		scripts = 6
 	}
 	for i, assignor := range []string{"range", "roundrobin", "cooperative-sticky"} {

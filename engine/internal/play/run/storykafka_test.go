@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/view/storytest"
+	"kaenlog/scripts/testtier"
 )
 
 func TestKafkaModePrintsItsGoldenTranscripts(t *testing.T) {
@@ -44,11 +45,12 @@ func scriptsIn(t *testing.T, dir string) map[string][]byte {
 }
 
 func TestKafkaModeStoriesAgreeWithTheCluster_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, script := range scriptsIn(t, "testdata/told") {
 		checkKafkaStory(t, strings.Split(string(script), "\n"))
 	}
 	seeds := uint64(100)
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		seeds = 15
 	}
 	for seed := range seeds {

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // scriptWriter makes a random script line by line, with an eye on the session, so that most lines
@@ -95,9 +97,10 @@ func (w *scriptWriter) next(s *Session) (line string) {
 }
 
 func TestTheStoriesOfRandomScriptsAddUpToTheFiles_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const groups = 4
 	scripts := uint64(1000)
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		scripts = 32
 	}
 	for first := range uint64(groups) {

@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/internal/view/storytest"
+	"kaenlog/scripts/testtier"
 )
 
 // transactionFacts asks the logs, the coordinator and the producers for their state.
@@ -118,8 +119,9 @@ func (w *scriptWriter) nextInTransaction(s *Session) string {
 }
 
 func TestTheStoriesOfRandomTransactionsAddUpToTheEngine_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	scripts := uint64(50)
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		scripts = 4
 	}
 	for version := range uint64(2) {

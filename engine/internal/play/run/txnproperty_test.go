@@ -14,6 +14,7 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
+	"kaenlog/scripts/testtier"
 )
 
 // txnModel is a transaction as its application knows it, from the outcomes of its calls alone.
@@ -352,6 +353,7 @@ func runTxnHistory(t *rapid.T, version int, delays bool, counts map[string]int) 
 //   - once: no record is read twice, unless retention has made a replica forget its producers.
 //   - hanging: once the faults end and the timeouts pass, every log is stable up to its end.
 func TestRandomTransactionsKeepTheInvariants_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	counts := map[string]int{}
 	rapid.Check(t, func(t *rapid.T) {
 		version := rapid.SampledFrom([]int{2, 1}).Draw(t, "version")
@@ -360,7 +362,7 @@ func TestRandomTransactionsKeepTheInvariants_CI(t *testing.T) {
 		}
 	})
 	t.Log(counts)
-	if flag.Lookup("rapid.seed").Value.String() != "1" || testing.Short() {
+	if flag.Lookup("rapid.seed").Value.String() != "1" || !testtier.Includes(testtier.Full) {
 		return // only the default run is known to reach them all
 	}
 	for _, what := range []string{"a fence", "a timeout", "a reader drops a record",
@@ -373,6 +375,7 @@ func TestRandomTransactionsKeepTheInvariants_CI(t *testing.T) {
 }
 
 func TestRandomDelaysTearATransactionUnderVersion1_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	histories := rapid.Custom(func(t *rapid.T) *txnHistory {
 		return runTxnHistory(t, 1, true, map[string]int{})
 	})

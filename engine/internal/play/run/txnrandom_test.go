@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // txnLines returns a few lines for a random script with transactions. Some cannot run.
@@ -33,7 +35,7 @@ func txnLines(r *rand.Rand, value int) string {
 // When all is repaired, nothing waits, and a read_committed fetch gets what expect readable lists.
 func TestRandomTransactionsPlayAlikeLineByLineAndEnd(t *testing.T) {
 	scripts := uint64(60)
-	if testing.Short() {
+	if !testtier.Includes(testtier.Full) {
 		scripts = 4
 	}
 	for seed := range scripts {

@@ -8,6 +8,7 @@ import (
 
 	"kaenlog/engine/cli"
 	"kaenlog/engine/vfs"
+	"kaenlog/scripts/testtier"
 )
 
 // verify exports a script with the command line, and returns what klog verify says of the files.
@@ -31,6 +32,7 @@ func verify(t interface{ Fatal(...any) }, script string) cli.Result {
 }
 
 func TestVerifyPassesAnExportUnlessItIsDamaged_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	big := "send " + strings.Repeat("x", 5000) + "\n" + strings.Repeat("resend\n", 40)
 	scripts := []string{"", "send a\ncrash", "config fsync=off\nsend a", big + "roll\n" + big,
 		big + "roll\n" + big + "crash", big + "restart\n" + big + "crash\nrestart",

@@ -6,11 +6,14 @@ import (
 	"reflect"
 	"slices"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 func TestRandomConsumersNeverShareAPartition(t *testing.T) { playRandomConsumers(t, 0, 30) }
 
 func TestManyRandomConsumersNeverShareAPartition_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	playRandomConsumers(t, 30, 500)
 }
 

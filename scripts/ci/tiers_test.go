@@ -1,0 +1,44 @@
+package main
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"kaenlog/scripts/testtier"
+)
+
+func TestFlagsAndTheEnvironmentSelectTheTier(t *testing.T) {
+	for _, row := range []struct {
+		env    string
+		flags  selection
+		tier   testtier.Tier
+		checks string
+	}{
+		{"", selection{}, testtier.Fast, fastChecks},
+		{"ci", selection{}, testtier.CI, ciTierChecks},
+		{"full", selection{}, testtier.Full, ""},
+		{"", selection{only: "go"}, testtier.CI, "go"},
+		{"fast", selection{only: "go"}, testtier.Fast, "go"},
+		{"full", selection{rest: true}, testtier.CI, ciTierChecks},
+		{"fast", selection{full: true}, testtier.Full, ""},
+		{"", selection{exhaustive: true, only: "node"}, testtier.Exhaustive, "node"},
+	} {
+		t.Setenv(testtier.Variable, row.env)
+		tier, checks, err := row.flags.resolve()
+		if err != nil || tier != row.tier || checks != row.checks {
+			t.Errorf("%+v: got %s, checks %q, error %v", row, tier.Env(), checks, err)
+		}
+	}
+	t.Setenv(testtier.Variable, "all")
+	if _, _, err := (selection{}).resolve(); err == nil {
+		t.Error("an invalid tier was accepted")
+	}
+}
+
+func TestTheChecksCompileTheBuilderAsTheMakefileDoes(t *testing.T) {
+	makefile, err := os.ReadFile("../../Makefile")
+	if !strings.Contains(string(makefile), "\nQUICK_FLAGS = "+quickFlags+"\n") {
+		t.Errorf("make quickFlags equal to QUICK_FLAGS in the Makefile (read error: %v)", err)
+	}
+}
