@@ -17,6 +17,7 @@ import (
 	"kaenlog/scripts/internal/signals"
 	"kaenlog/scripts/site/interrupt"
 	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/testtier"
 )
 
 // asSite makes the test's own program the command site, for tests that send it signals.
@@ -74,7 +75,8 @@ func interruptedWhileItCompiles(t *testing.T, s syscall.Signal, args ...string) 
 	}
 }
 
-func TestASignalEndsABuildWhichLeavesTheEarlierSite(t *testing.T) {
+func TestASignalEndsABuildWhichLeavesTheEarlierSite_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	if runtime.GOOS == "windows" {
 		t.Skip("no signals here")
 	}
@@ -102,7 +104,8 @@ func TestASignalEndsABuildWhichLeavesTheEarlierSite(t *testing.T) {
 	}
 }
 
-func TestASignalEndsTheComparisonOfTwoBuilds(t *testing.T) {
+func TestASignalEndsTheComparisonOfTwoBuilds_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	if runtime.GOOS == "windows" {
 		t.Skip("no signals here")
 	}

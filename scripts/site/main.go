@@ -15,6 +15,7 @@ import (
 	"os/signal"
 	"path"
 	"path/filepath"
+	"runtime/debug"
 	"strconv"
 	"strings"
 
@@ -24,7 +25,6 @@ import (
 	"kaenlog/scripts/site/interrupt"
 	"kaenlog/scripts/site/page"
 	"kaenlog/scripts/site/release"
-	"kaenlog/scripts/site/server"
 )
 
 const usage = `usage: go run ./scripts/site COMMAND
@@ -32,7 +32,7 @@ const usage = `usage: go run ./scripts/site COMMAND
   build [-out DIR] [-at URL] [-preview]       build the static site
   dist [-out DIR] [-at URL]                   build the site and its offline downloads
   edge [-out DIR] [-at URL] [-bare]           build the site and the Cloudflare worker
-  serve [-host HOST] [-port PORT] [-out DIR]  build the site and serve it
+  serve [-host HOST] [-port PORT] [-out DIR]  serve the site while it builds
   package [-out DIR]                          write the release files and their checksums
   check                                       validate the pages without writing them
   steps [-lang L] [-page NAME] [-events]      list the guided steps with their key sentences
@@ -44,7 +44,7 @@ options:
   -out DIR    output directory; only an earlier build in it is replaced
               (default dist; edge: .build/edge; package: .build/release)
   -at URL     public URL of the site, for link previews and the 404 page
-  -preview    compress lightly, as serve does: for tests, not for deployment
+  -preview    compress lightly and skip the slow checks, as serve does: not for deployment
   -bare       also build a minimal reference worker, for tests
   -cached     let both builds use Go's build cache, which is faster
   -lang L     en (the default) or th
@@ -58,6 +58,9 @@ options:
 var errUsage = errors.New("usage error")
 
 func main() {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(400) // playing scripts makes much garbage, and keeps little
+	}
 	ctx, stop := untilSignal()
 	defer stop()
 	err := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
@@ -82,7 +85,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	preview := false
 	switch command {
 	case "build":
-		flags.BoolVar(&preview, "preview", preview, "compress lightly, as serve does")
+		flags.BoolVar(&preview, "preview", preview, "build as serve does")
 		fallthrough
 	case "dist":
 		flags.StringVar(&out, "out", out, "output directory; replaces an earlier build")
@@ -165,6 +168,9 @@ func listSteps(flags *flag.FlagSet, args []string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
+	if err := sources.CheckSliders(); err != nil {
+		return err
+	}
 	return sources.ListSteps(stdout, list)
 }
 
@@ -185,7 +191,7 @@ func parse(flags *flag.FlagSet, args []string) (bool, error) {
 
 func buildSite(ctx context.Context, root, out, site string, preview bool, stdout io.Writer) error {
 	if preview {
-		return build.Preview(ctx, root, out, site, stdout)
+		return build.Local(ctx, root, out, site, nil, stdout)
 	}
 	return build.Site(ctx, root, out, site, stdout)
 }
@@ -195,21 +201,6 @@ func repro(ctx context.Context, root string, cached bool, stdout io.Writer) erro
 		return release.ReproCached(ctx, root, stdout)
 	}
 	return release.Repro(ctx, root, stdout)
-}
-
-// buildAndServe listens first, so that a bad address is reported before the build.
-func buildAndServe(
-	ctx context.Context, root, out, host string, port int, stdout, stderr io.Writer,
-) error {
-	listener, err := server.Listen(host, port, stderr)
-	if err != nil {
-		return err
-	}
-	defer listener.Close()
-	if err := build.Preview(ctx, root, out, "", stdout); err != nil {
-		return err
-	}
-	return server.Serve(ctx, listener, out, stdout)
 }
 
 // wrongValue says which flag has a value that it does not take, and what it takes; "" for none.

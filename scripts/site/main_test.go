@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 func TestWrongWordsAreSaidAndNothingIsBuilt(t *testing.T) {
@@ -33,7 +35,8 @@ func TestWrongWordsAreSaidAndNothingIsBuilt(t *testing.T) {
 	}
 }
 
-func TestCheckSaysThatPagesAndSourcesAgree(t *testing.T) {
+func TestCheckSaysThatPagesAndSourcesAgree_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	var out, bad bytes.Buffer
 	err := run(t.Context(), []string{"check"}, &out, &bad)
 	if err != nil || !strings.HasPrefix(out.String(), "all pages are valid: ") {

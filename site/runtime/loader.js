@@ -16,6 +16,9 @@ import { Unpacker } from "./unpack.js";
 const MAGIC = [0x00, 0x61, 0x73, 0x6d];
 /** Enough bytes to recognize HTML after leading whitespace or the start of a comment. */
 const HEAD_BYTES = 64;
+/** With this header, `make serve` says that it is still compiling the module. */
+const BUILDING_HEADER = "kaen-log-building";
+const BUILDING_RETRY_MS = 500;
 
 /**
  * @typedef {object} LoaderOptions
@@ -56,7 +59,16 @@ export async function loadModule(program, { onProgress, signal, stallMs = STALL_
  * @param {(progress: Progress) => void} [onProgress]
  */
 async function load(program, url, stall, onProgress) {
-  const response = await request(program, url, stall.signal);
+  let response = await request(program, url, stall.signal);
+  while (response.headers.has(BUILDING_HEADER)) {
+    await response.body?.cancel();
+    stall.pause();
+    onProgress?.({ loaded: 0, total: program.size }); // restarts the client's timeout too
+    await new Promise((resolve) => setTimeout(resolve, BUILDING_RETRY_MS));
+    stall.restart(0);
+    response = await request(program, url, stall.signal);
+  }
+  throwIfNotOK(response, url);
   if (!response.body) throw klogError("empty", `${url} is empty`, { url, loaded: 0 });
   let fileType = "";
   const unpacker = new Unpacker();
@@ -89,13 +101,11 @@ async function load(program, url, stall, onProgress) {
  * @param {AbortSignal} signal
  */
 async function request(program, url, signal) {
-  /** @type {Response} */
-  let response;
   const policy = watchPolicy(url);
   const integrity = needsSRI(program)
     ? `sha256-${base64(fromHex(program.sha256 ?? ""))}` : ""; // "" disables the check
   try {
-    response = await fetch(url, { signal, cache: program.fresh ? "reload" : "default", integrity });
+    return await fetch(url, { signal, cache: program.fresh ? "reload" : "default", integrity });
   } catch (error) {
     signal.throwIfAborted(); // no need to wait for a violation event
     const violation = await policy.violation();
@@ -106,8 +116,6 @@ async function request(program, url, signal) {
   } finally {
     policy.dispose();
   }
-  throwIfNotOK(response, url);
-  return response;
 }
 
 /**

@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 
-	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/npm"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/toolchain"
@@ -23,11 +22,11 @@ type Artifacts struct {
 func InMemory(
 	ctx context.Context, root string, downloads bool, stdout io.Writer,
 ) (Artifacts, error) {
-	var more []func(*builder) error
+	o := options{stdout: stdout}
 	if downloads {
-		more = append(more, (*builder).downloads)
+		o.extra = (*builder).downloads
 	}
-	b, err := assemble(ctx, root, "", lzma.Best, stdout, more...)
+	b, err := assemble(ctx, root, o)
 	if err != nil {
 		return Artifacts{}, err
 	}

@@ -11,14 +11,15 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"sync"
 
-	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/bundle"
 	"kaenlog/scripts/site/interrupt"
 	"kaenlog/scripts/site/licences"
 	"kaenlog/scripts/site/npm"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
+	"kaenlog/scripts/site/server"
 	"kaenlog/scripts/site/toolchain"
 )
 
@@ -32,23 +33,38 @@ const (
 	favicon          = "favicon.svg"
 )
 
-// Site builds the site into the folder out; site is its address with a final slash, or "".
-func Site(ctx context.Context, root, out, site string, stdout io.Writer) error {
-	return build(ctx, root, out, site, lzma.Best, stdout)
+// options say how one build differs from another.
+type options struct {
+	at      string          // the site's address with a final slash, or ""
+	isLocal bool            // compress lightly, and skip the checks that no page depends on
+	preview *server.Preview // if not nil, it gets the pages and each module as early as possible
+	stdout  io.Writer       // gets a line for each stage
+
+	// extra, if not nil, adds files that are no part of the site but that its pages can link to.
+	extra func(*builder) error
 }
 
-// Preview is Site for this machine: it compresses quickly, so its engine is a larger download.
-func Preview(ctx context.Context, root, out, site string, stdout io.Writer) error {
-	if err := build(ctx, root, out, site, lzma.Fastest, stdout); err != nil {
+// Site builds the site into the folder out; site is its address with a final slash, or "".
+func Site(ctx context.Context, root, out, site string, stdout io.Writer) error {
+	return build(ctx, root, out, options{at: site, stdout: stdout})
+}
+
+// Local is Site for this machine. It skips the slow checks and compresses quickly, so its engine is
+// a larger download. It fills and opens preview along the way, unless that is nil.
+func Local(
+	ctx context.Context, root, out, site string, preview *server.Preview, stdout io.Writer,
+) error {
+	err := build(ctx, root, out, options{at: site, isLocal: true, preview: preview, stdout: stdout})
+	if err != nil {
 		return err
 	}
-	fmt.Fprintln(stdout, "this build is lightly compressed: run `make build` before you deploy it")
+	fmt.Fprintln(stdout, "before you deploy, run `make build`: it checks and compresses more")
 	return nil
 }
 
 // Dist is Site with the offline downloads.
 func Dist(ctx context.Context, root, out, site string, stdout io.Writer) error {
-	return build(ctx, root, out, site, lzma.Best, stdout, (*builder).downloads)
+	return build(ctx, root, out, options{at: site, stdout: stdout, extra: (*builder).downloads})
 }
 
 // build makes the whole site from the sources at root and puts it in the folder out, in place
@@ -56,14 +72,7 @@ func Dist(ctx context.Context, root, out, site string, stdout io.Writer) error {
 //
 // Errors: whatever is wrong in the sources, interrupt.Err when ctx ends before the site is in
 // its place (out stays as it was).
-//
-// site is the address that the site will have, with a final slash, or "".
-//
-// Steps of more add to it what is no part of it, and what its pages can lead to.
-func build(
-	ctx context.Context, root, out, site string, effort lzma.Effort, stdout io.Writer,
-	more ...func(*builder) error,
-) error {
+func build(ctx context.Context, root, out string, o options) error {
 	if err := output.CheckReplaceable(out); err != nil {
 		return err // before the work, not after
 	}
@@ -72,51 +81,45 @@ func build(
 		return err
 	}
 	for _, line := range left {
-		fmt.Fprintln(stdout, line)
+		fmt.Fprintln(o.stdout, line)
 	}
-	b, err := assemble(ctx, root, site, effort, stdout, more...)
+	b, err := assemble(ctx, root, o)
 	if err != nil {
 		return err
 	}
 	if err := b.out.Publish(ctx, out); err != nil {
 		return err
 	}
-	fmt.Fprintf(stdout, "wrote %d files to %s\n", len(b.out), out)
+	fmt.Fprintf(o.stdout, "wrote %d files to %s\n", len(b.out), out)
 	return nil
 }
 
-// assemble builds the site in memory and prints a line for each stage.
-func assemble(
-	ctx context.Context, root, site string, effort lzma.Effort, stdout io.Writer,
-	more ...func(*builder) error,
-) (*builder, error) {
+// assemble builds the site in memory. The modules compile beside the steps that do not need them.
+func assemble(ctx context.Context, root string, o options) (*builder, error) {
+	var compiler sync.WaitGroup
+	defer compiler.Wait() // it removes its temporary files
+	compiling, stopCompiler := context.WithCancel(ctx)
+	defer stopCompiler()
+
 	tools, err := toolchain.New(ctx, root)
 	if err != nil {
 		return nil, interrupt.Cause(ctx, err)
 	}
-	b := &builder{tools: tools, site: filepath.Join(root, "site"), out: output.Files{},
-		inputs: map[string]bool{}, assets: page.Assets{Site: site, Installable: true}, effort: effort}
-	inMemory := func(step func() error) func() error {
-		return func() error { return interrupt.Do(ctx, step) }
-	}
-	var extras []func() error
-	for _, step := range more {
-		extras = append(extras, inMemory(func() error { return step(b) }))
-	}
-	for _, stage := range []struct {
-		name  string
-		steps []func() error
-	}{
-		{"compiling the engine to WebAssembly", []func() error{b.compile, inMemory(b.compress)}},
-		{"bundling scripts and styles", []func() error{inMemory(b.load), inMemory(b.scripts),
-			b.copies, inMemory(b.packageFiles), inMemory(b.search)}},
-		{"rendering pages", append(extras, inMemory(b.pages), inMemory(b.offline))},
-	} {
-		fmt.Fprintln(stdout, stage.name)
-		for _, step := range stage.steps {
-			if err := interrupt.Cause(ctx, step()); err != nil {
-				return nil, err
-			}
+	b := &builder{options: o, tools: tools, site: filepath.Join(root, "site"), out: output.Files{},
+		inputs: map[string]bool{}, assets: page.Assets{Site: o.at, Installable: true}}
+	fmt.Fprintln(o.stdout, "compiling the engine to WebAssembly")
+	compiled := make(chan error, 1)
+	compiler.Go(func() { compiled <- b.compile(tools.WithContext(compiling)) })
+
+	for _, stage := range b.stages(ctx, func() error { return <-compiled }) {
+		if stage.isSkipped {
+			continue
+		}
+		if stage.announcement != "" {
+			fmt.Fprintln(o.stdout, stage.announcement)
+		}
+		if err := interrupt.Cause(ctx, stage.run()); err != nil {
+			return nil, err
 		}
 	}
 	if err := b.out.CheckNoPaths(root, tools.GOROOT); err != nil {
@@ -125,15 +128,47 @@ func assemble(
 	return b, b.out.AddManifest()
 }
 
+// stage is one step of a build.
+type stage struct {
+	run          func() error
+	announcement string
+	isSkipped    bool
+}
+
+// stages lists the steps in their order. None before awaitModules may read a module.
+func (b *builder) stages(ctx context.Context, awaitModules func() error) []stage {
+	inMemory := func(step func() error) func() error {
+		return func() error { return interrupt.Do(ctx, step) }
+	}
+	return []stage{
+		{run: inMemory(b.load), announcement: "playing the lessons' scripts"},
+		{run: inMemory(b.check), announcement: "checking exercises, sliders and incidents",
+			isSkipped: b.isLocal},
+		{run: inMemory(b.pageAssets), announcement: "bundling scripts and styles"},
+		{run: inMemory(b.openPreview), announcement: "rendering a preview", isSkipped: b.preview == nil},
+		{run: awaitModules},
+		{run: inMemory(b.compress), announcement: "compressing the engine"},
+		{run: inMemory(b.moduleAssets)},
+		{run: b.copies},
+		{run: b.terms},
+		{run: inMemory(b.packageFiles)},
+		{run: inMemory(b.search), announcement: "rendering pages"},
+		{run: inMemory(func() error { return b.extra(b) }), isSkipped: b.extra == nil},
+		{run: inMemory(b.pages)},
+		{run: inMemory(b.offline)},
+	}
+}
+
 // builder is one build under way: each step adds to out and leaves names for the next.
 type builder struct {
+	options
 	tools  toolchain.Go
 	site   string
 	out    output.Files
 	inputs map[string]bool // what went into the bundles
-	effort lzma.Effort     // for what every reader downloads
 
 	sources     *page.Sources
+	client      page.Client
 	assets      page.Assets
 	pageFiles   []string // the pages' script, its messages and its parts
 	npm         npm.Package
@@ -146,19 +181,13 @@ type builder struct {
 	err     error   // the first from bundling or adding a file
 }
 
-// load plays and checks the course's scripts.
+// load reads the course, and plays the scripts that its pages show.
 func (b *builder) load() (err error) {
-	b.sources, err = loadSources(b.tools.Root)
+	b.sources, err = page.Load(os.DirFS(b.tools.Root))
 	return err
 }
 
-func loadSources(root string) (*page.Sources, error) {
-	sources, err := page.Load(os.DirFS(root))
-	if err != nil {
-		return nil, err
-	}
-	return sources, sources.CheckIncidents()
-}
+func (b *builder) check() error { return b.sources.Check() }
 
 // pages renders the pages.
 func (b *builder) pages() error {
@@ -176,8 +205,11 @@ func (b *builder) pages() error {
 
 // Check renders the pages and writes nothing: what a writer asks after each change.
 func Check(root string, stdout io.Writer) error {
-	sources, err := loadSources(root)
+	sources, err := page.Load(os.DirFS(root))
 	if err != nil {
+		return err
+	}
+	if err := sources.Check(); err != nil {
 		return err
 	}
 	files, err := sources.Render(page.Assets{})
@@ -188,14 +220,14 @@ func Check(root string, stdout io.Writer) error {
 	return nil
 }
 
-// copies adds the golden files, the icons and the module's types as they are, and the terms of
-// all that is shipped.
+// copies adds the golden files, the icons and the module's types as they are.
 func (b *builder) copies() error {
-	err := errors.Join(b.copy("site/embed/"+moduleTypes, ""), b.copy(goldenFiles, "golden/"),
+	return errors.Join(b.copy("site/embed/"+moduleTypes, ""), b.copy(goldenFiles, "golden/"),
 		b.copy(iconFiles, ""))
-	if err != nil {
-		return err
-	}
+}
+
+// terms adds the licences of all that is shipped.
+func (b *builder) terms() error {
 	all, err := licences.ForSite(b.tools, b.inputs,
 		lessonProgram, auditProgram, edgeProgram, inspectorProgram)
 	if err != nil {

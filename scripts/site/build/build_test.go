@@ -10,19 +10,20 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
+	"kaenlog/scripts/testtier"
 )
 
-// TestTheWholeSite builds the real site once and looks at what came out.
-func TestTheWholeSite(t *testing.T) {
+// TestTheWholeSite_CI builds the real site once and looks at what came out.
+func TestTheWholeSite_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	root, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)
 	}
 	out := filepath.Join(t.TempDir(), "dist")
-	err = build(t.Context(), root, out, "", lzma.Best, io.Discard, (*builder).downloads)
+	err = Dist(t.Context(), root, out, "", io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}

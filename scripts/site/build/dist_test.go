@@ -16,6 +16,7 @@ import (
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
 	"kaenlog/scripts/site/toolchain"
+	"kaenlog/scripts/testtier"
 )
 
 // checkDownloads looks at the downloads of a whole site.
@@ -216,7 +217,8 @@ func TestWhatIsPutIntoTheShellStaysInItsPlace(t *testing.T) {
 	}
 }
 
-func TestPagesOfADiskSaySo(t *testing.T) {
+func TestPagesOfADiskSaySo_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	b := &builder{tools: toolchain.Go{Root: "../../.."}}
 	if err := b.load(); err != nil {
 		t.Fatal(err)

@@ -9,7 +9,6 @@ import (
 	"strconv"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/bundle"
 	"kaenlog/scripts/site/interrupt"
 	"kaenlog/scripts/site/licences"
@@ -40,7 +39,8 @@ func Edge(ctx context.Context, root, out, at string, bare bool, stdout io.Writer
 			return err
 		}
 	}
-	err := build(ctx, root, filepath.Join(out, "site"), at, lzma.Best, stdout, (*builder).headers)
+	err := build(ctx, root, filepath.Join(out, "site"),
+		options{at: at, stdout: stdout, extra: (*builder).headers})
 	if err != nil {
 		return err
 	}

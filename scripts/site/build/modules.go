@@ -2,10 +2,12 @@ package build
 
 import (
 	"encoding/base64"
+	"fmt"
 	"path/filepath"
 	"sync"
 
 	"kaenlog/scripts/site/archive/lzma"
+	"kaenlog/scripts/site/toolchain"
 )
 
 // packedInfix marks the name of a compressed wasm module: klog.lzma.HASH.wasm. The name still ends
@@ -18,28 +20,59 @@ type wasmModule struct{ raw, packed []byte }
 // text returns the module in the form that a script can hold.
 func (m wasmModule) text() string { return base64.StdEncoding.EncodeToString(m.packed) }
 
-// compile builds the wasm modules together.
-func (b *builder) compile() error {
-	raw, err := b.tools.Compile(lessonProgram, auditProgram, edgeProgram, inspectorProgram)
-	if err != nil {
-		return err
-	}
-	for i, m := range []*wasmModule{&b.lessonWasm, &b.auditWasm, &b.edgeWasm, &b.inspectorWasm} {
-		m.raw = raw[i]
+// compile builds the wasm modules. That of the chapters comes first, because most pages need no
+// other. The rest compile together, which keeps more cores busy.
+func (b *builder) compile(tools toolchain.Go) error {
+	modules := b.modules()
+	for _, group := range []struct {
+		name     string
+		programs []string
+	}{
+		{"the lessons and demos", []string{lessonProgram}},
+		{"the other tools", []string{auditProgram, edgeProgram, inspectorProgram}},
+	} {
+		raw, err := tools.Compile(group.programs...)
+		if err != nil {
+			return err
+		}
+		files := map[string][]byte{}
+		for i, program := range group.programs {
+			modules[program].raw = raw[i]
+			files[previewModule(program)] = raw[i]
+		}
+		if b.preview != nil {
+			b.preview.Add(files)
+			fmt.Fprintln(b.stdout, "compiled the engine for", group.name)
+		}
 	}
 	return nil
+}
+
+// modules returns the wasm modules by their programs.
+func (b *builder) modules() map[string]*wasmModule {
+	return map[string]*wasmModule{lessonProgram: &b.lessonWasm, auditProgram: &b.auditWasm,
+		edgeProgram: &b.edgeWasm, inspectorProgram: &b.inspectorWasm}
+}
+
+// effort is how hard to compress what every reader downloads.
+func (b *builder) effort() lzma.Effort {
+	if b.isLocal {
+		return lzma.Fastest
+	}
+	return lzma.Best
 }
 
 // compress packs the modules side by side. Only those in every saved course are worth the best
 // effort.
 func (b *builder) compress() error {
-	others := b.effort
+	saved := b.effort()
+	others := saved
 	if others == lzma.Best {
 		others = lzma.Quick
 	}
 	var all sync.WaitGroup
 	for module, effort := range map[*wasmModule]lzma.Effort{
-		&b.lessonWasm: b.effort, &b.auditWasm: b.effort, &b.edgeWasm: others, &b.inspectorWasm: others,
+		&b.lessonWasm: saved, &b.auditWasm: saved, &b.edgeWasm: others, &b.inspectorWasm: others,
 	} {
 		all.Go(func() { module.packed = b.pack(module.raw, effort) })
 	}

@@ -17,15 +17,21 @@ import (
 // defines maps a global name in the scripts to the value that replaces it.
 type defines = map[string]any
 
-// scripts adds the wasm modules, scripts and styles of the pages and of the npm package.
-func (b *builder) scripts() error {
+// The entry points of the workers that run the wasm modules.
+const (
+	lessonWorker    = "embed/worker.js"
+	inspectorWorker = "js/inspector/worker.js"
+)
+
+// pageAssets adds the pages' scripts and styles, which do not depend on the wasm modules.
+func (b *builder) pageAssets() error {
 	wasmExec, err1 := b.tools.WasmExec()
-	glue, err2 := b.tools.Glue(toolchain.PageRuntime)
-	client, err3 := b.sources.ClientData()
-	pkg, err4 := npm.ReadPackage(b.tools.Root)
-	if err := errors.Join(err1, err2, err3, err4); err != nil {
+	client, err2 := b.sources.ClientData()
+	pkg, err3 := npm.ReadPackage(b.tools.Root)
+	if err := errors.Join(err1, err2, err3); err != nil {
 		return err
 	}
+	b.client = client
 	b.npm = pkg
 	b.bundler = &bundle.Bundler{Site: b.site, WasmExec: wasmExec, Inputs: b.inputs}
 	b.defines = defines{
@@ -35,25 +41,40 @@ func (b *builder) scripts() error {
 		"__KLOG_FILES__":    embedFiles{Version: pkg.Version},
 	}
 
-	worker := b.classic("embed/worker.js", nil)
 	b.assets.ScriptsAllowed = b.asset("scripts-allowed", ".js",
 		b.classic("js/scripts-allowed.js", nil))
 	b.assets.CSS = b.asset("page", ".css", b.must(b.bundler.Style("css/page.css")))
-	b.assets.Data = map[string]string{}
 	b.assets.RunsDir = runsDir
 	b.pageScripts(client)
+	return b.err
+}
+
+// moduleAssets adds the wasm modules, their workers, and the scripts that carry their hashes.
+func (b *builder) moduleAssets() error {
+	worker := b.classic(lessonWorker, nil)
+	b.assets.Data = map[string]string{}
 	data := b.assets.Data
 	data["download-mb"] = b.module("", "klog", b.lessonWasm, worker)
-	b.assets.HTTPDownloadMB = b.module("http-", "http", b.edgeWasm, b.must(b.bundler.PageWorker(
-		"edge/in-page.js", glue, defines{"__KLOG_EDGE__": edgeTable(output.Hash(b.edgeWasm.raw))})))
-	b.module("inspector-", "inspector", b.inspectorWasm, b.classic("js/inspector/worker.js", nil))
+	b.assets.HTTPDownloadMB = b.module("http-", "http", b.edgeWasm, b.httpWorker())
+	b.module("inspector-", "inspector", b.inspectorWasm, b.classic(inspectorWorker, nil))
 	b.assets.AuditData = b.engineData("audit", b.auditWasm, worker)
 	data["build"] = output.Hash([]byte(strings.Join(b.out.Names(), " "))) // hashed names, so far
 
 	b.record(b.out.Add("klog.mjs", b.esm("embed/klog.js",
 		b.engineAssets(data["wasm"], data["worker"]))))
-	b.embed(worker, client)
+	b.embed(worker, b.client)
 	return b.err
+}
+
+// httpWorker returns the script that runs the edge worker's module in a page.
+func (b *builder) httpWorker() []byte {
+	glue, err := b.tools.Glue(toolchain.PageRuntime)
+	if err != nil {
+		b.record(err)
+		return nil
+	}
+	table := defines{"__KLOG_EDGE__": edgeTable(output.Hash(b.edgeWasm.raw))}
+	return b.must(b.bundler.PageWorker("edge/in-page.js", glue, table))
 }
 
 // runsDir has the guides' recorded runs. A saved course has the engine, and leaves them out.

@@ -18,7 +18,7 @@ func (b *builder) search() error {
 	b.assets.Search, b.defines["__KLOG_SEARCH__"] = map[string]string{}, all // the single file has all
 	for _, lang := range page.Languages() {
 		index := b.must(json.Marshal(indexes[lang]))
-		packed := base64.StdEncoding.EncodeToString(b.pack(index, b.effort))
+		packed := base64.StdEncoding.EncodeToString(b.pack(index, b.effort()))
 		all[lang] = packed
 		b.assets.Search[lang] = b.asset("search."+lang, ".js", b.classic("js/search/script.js",
 			defines{"__KLOG_SEARCH__": map[string]string{lang: packed}}))

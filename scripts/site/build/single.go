@@ -53,7 +53,7 @@ func (b *builder) single() (download, error) {
 		{page.ShellStyles, hashSource(shellStyle) + " " + hashSource(style)},
 		{page.ShellIcon, encode(rendered[favicon])},
 		{page.ShellScript, string(script)},
-		{page.ShellPages, encode(b.pack(b.must(indented(all)), b.effort))},
+		{page.ShellPages, encode(b.pack(b.must(indented(all)), b.effort()))},
 		{page.ShellEngine, b.auditWasm.text()},
 	})
 	if err != nil {

@@ -6,14 +6,13 @@ import (
 	"io"
 
 	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/toolchain"
 )
 
 // Sizes prints a line for each size and its target, which scripts/bench reads. What a chapter
 // downloads is decided in the browser, so site/tests/bench/weight.js measures that.
 func Sizes(ctx context.Context, root string, stdout io.Writer) error {
-	b, err := assemble(ctx, root, "", lzma.Best, io.Discard, (*builder).downloads)
+	b, err := assemble(ctx, root, options{stdout: io.Discard, extra: (*builder).downloads})
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ package guide
 import (
 	"cmp"
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 
@@ -62,6 +63,7 @@ type Track struct {
 func Load(repo fs.FS, presets map[string]preset.Preset, scenarios map[string]string,
 	errs *source.Errors) map[string]*Guide {
 	guides := map[string]*Guide{}
+	nodes := map[*Guide]*source.Node{}
 	files, _ := fs.Glob(repo, Dir+"/*.json") // fails only for a malformed pattern
 	for _, file := range files {
 		for name, n := range source.ReadObject(repo, file, errs).Fields {
@@ -71,13 +73,17 @@ func Load(repo fs.FS, presets map[string]preset.Preset, scenarios map[string]str
 			}
 			g := &Guide{Pos: n.Pos, ID: n.Get("id"), Scenario: n.Get("scenario"), Preset: n.Get("preset")}
 			guides[name] = g
-			if steps, ok := read(n, scenarios, errs); ok {
-				g.compile(steps, errs)
-				g.configure(n, presets, scenarios, errs)
-				g.Slider = loadSlider(n.Fields["slider"], errs)
-			}
+			nodes[g] = n
 		}
 	}
+	source.InParallel(slices.Collect(maps.Keys(nodes)), errs, func(g *Guide, errs *source.Errors) {
+		n := nodes[g]
+		if steps, ok := read(n, scenarios, errs); ok {
+			g.compile(steps, errs)
+			g.configure(n, presets, scenarios, errs)
+			g.Slider = loadSlider(n.Fields["slider"], errs)
+		}
+	})
 	checkGuessIDs(guides, errs)
 	return guides
 }

@@ -31,7 +31,11 @@ func load(fields string) (*Guide, error) {
 	presets := map[string]preset.Preset{"exercise": {Goal: "expect log-end=1\n"},
 		"free": {Controls: "send idempotent undo", Views: "picture bytes"}}
 	errs := &source.Errors{}
-	return Load(repo, presets, map[string]string{"retry": retry}, errs)["g"], errs.Err()
+	g := Load(repo, presets, map[string]string{"retry": retry}, errs)["g"]
+	if g != nil {
+		g.CheckSlider(errs)
+	}
+	return g, errs.Err()
 }
 
 func ofRetry(steps ...string) string {

@@ -29,7 +29,7 @@ type Note struct {
 	expect script
 }
 
-// loadSlider reads a slider, and plays every value. It returns nil for a guide without one.
+// loadSlider reads a slider. It returns nil for a guide without one.
 func loadSlider(n *source.Node, errs *source.Errors) *Slider {
 	if n == nil {
 		return nil
@@ -50,10 +50,17 @@ func loadSlider(n *source.Node, errs *source.Errors) *Slider {
 		return nil
 	}
 	s.readNotes(n.Fields["notes"], errs)
-	for _, value := range s.Values {
-		s.check(value, errs)
-	}
 	return s
+}
+
+// CheckSlider plays every value of the guide's slider, if it has one.
+func (g *Guide) CheckSlider(errs *source.Errors) {
+	if g.Slider == nil {
+		return
+	}
+	for _, value := range g.Slider.Values {
+		g.Slider.check(value, errs)
+	}
 }
 
 func (s *Slider) readValues(n *source.Node) error {
@@ -129,7 +136,7 @@ func (s *Slider) check(value int, errs *source.Errors) {
 
 // Events returns what the slider plays at a value, and the index of its key event.
 func (s *Slider) Events(value int, isThai bool) (events []Event, key int) {
-	played, _ := s.linesAt(value).play(isThai, &source.Errors{}) // Load has checked it
+	played, _ := s.linesAt(value).play(isThai, &source.Errors{}) // CheckSlider reports them
 	events = s.eventsOf(value, played)
 	return events, keyEvent(events, s.Key)
 }

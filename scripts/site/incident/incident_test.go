@@ -8,6 +8,7 @@ import (
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/testtier"
 )
 
 // smallRepo returns the files of one incident, with a text replaced in all of them.
@@ -84,9 +85,7 @@ func TestTheCurrentChoiceOfASettingIsTheOneInTheScript(t *testing.T) {
 }
 
 func TestAnyTwoChoicesRunTogether(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays hundreds of scripts")
-	}
+	testtier.Require(t, testtier.Full) // plays hundreds of scripts
 	for _, in := range courseIncidents(t) {
 		var earlier []Choice
 		for _, change := range in.Changes {

@@ -6,11 +6,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // The page for authors lists what a tag's section may be: what a run with the golden flags, which
 // are the element's own, prints of each demo.
-func TestThePageForAuthorsHasTheSectionsOfEachDemo(t *testing.T) {
+func TestThePageForAuthorsHasTheSectionsOfEachDemo_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	row := regexp.MustCompile("(?m)^\\| `(\\w+)` \\| (`[^|]+`) \\|$")
 	want := map[string]string{}
 	for name, d := range clientData(t).Content.Demos {

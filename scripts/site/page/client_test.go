@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
+	"kaenlog/scripts/testtier"
 )
 
 func clientData(t *testing.T) Client {
@@ -18,7 +19,8 @@ func clientData(t *testing.T) Client {
 	return client
 }
 
-func TestClientDataDescribesEachLineOfTheGoldenOutput(t *testing.T) {
+func TestClientDataDescribesEachLineOfTheGoldenOutput_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	client := clientData(t)
 	for _, spec := range demo.Specs() {
 		d := client.Content.Demos[spec.Name]
@@ -40,7 +42,8 @@ func TestClientDataDescribesEachLineOfTheGoldenOutput(t *testing.T) {
 	}
 }
 
-func TestClientDataHasFlagsWithExactBoundsAndNoPageMessages(t *testing.T) {
+func TestClientDataHasFlagsWithExactBoundsAndNoPageMessages_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	client := clientData(t)
 	dedup, err := json.Marshal(client.Content.Demos["dedup"])
 	if err != nil {

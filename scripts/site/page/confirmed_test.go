@@ -11,6 +11,7 @@ import (
 	"testing/fstest"
 
 	"kaenlog/scripts/internal/recording"
+	"kaenlog/scripts/testtier"
 )
 
 // rerunsFile returns a record of the newer Kafka's run of some scenarios, with what differed.
@@ -34,7 +35,8 @@ func rerunsFile(t *testing.T, changes map[string][]recording.Change) *fstest.Map
 	return &fstest.MapFile{Data: data}
 }
 
-func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
+func TestOnlyAScriptThatKafkaConfirmedHasTheMark_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const changed = "site/content/scenarios/shop-min-bytes.klog"
 	script, err := fs.ReadFile(os.DirFS(repoDir), changed)
 	if err != nil {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 const beforeDeeper = "---\ntitle: T\ndescription: D\n---\n\n# T {#top}\n\n" +
@@ -21,7 +23,8 @@ func TestEachDeeperSectionIsAnOpenFold(t *testing.T) {
 		fold+`<h2 id="d">`, `Two.`, `</details>`)
 }
 
-func TestAMisplacedDeeperIsReported(t *testing.T) {
+func TestAMisplacedDeeperIsReported_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for rest, want := range map[string]string{
 		"":                                      "must come right before an h2",
 		"Text.\n":                               "must come right before an h2",

@@ -11,6 +11,7 @@ import (
 	"testing/fstest"
 
 	"kaenlog/engine/demo"
+	"kaenlog/scripts/testtier"
 )
 
 const demoJSON = "embed/element.json"
@@ -63,7 +64,8 @@ func renderWith(t *testing.T, text string, assets Assets) (th, en string) {
 	return string(pages["index.html"]), string(pages["en/index.html"])
 }
 
-func TestElementTablesHaveWhatIsWrittenInTheirLanguage(t *testing.T) {
+func TestElementTablesHaveWhatIsWrittenInTheirLanguage_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	th, en := renderWith(t, ":::element attributes\n\n:::element parts", testAssets)
 	wants(t, en, `<th scope="col">attribute</th><th scope="col">type</th>`+
 		`<th scope="col">default</th><th scope="col">description</th>`,
@@ -75,7 +77,8 @@ func TestElementTablesHaveWhatIsWrittenInTheirLanguage(t *testing.T) {
 	wants(t, th, `<strong>demo</strong>`, `glossary.html#term-batch`, `ภาษา</td>`)
 }
 
-func TestPlaygroundTablesHaveTheirOwnNames(t *testing.T) {
+func TestPlaygroundTablesHaveTheirOwnNames_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	_, en := renderWith(t, ":::element parts\n\n:::element playground parts\n\n"+
 		":::element playground controls", testAssets)
 	wants(t, en, `aria-label="Table of part, description;`, "The button.",
@@ -83,7 +86,8 @@ func TestPlaygroundTablesHaveTheirOwnNames(t *testing.T) {
 		`<th scope="col">control</th>`, "Undoes a step.")
 }
 
-func TestFilesAreToldByTheNamesThatTheBuildGaveThem(t *testing.T) {
+func TestFilesAreToldByTheNamesThatTheBuildGaveThem_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	text := ":::element files\n\nIt is {{embed:size klog-demo.js}}, then " +
 		"{{embed:size klog.lzma.wasm klog-worker.js}}, or `{{embed:size klog-demo.all.js}}`; " +
 		"{{embed:version}}.\n\n" +
@@ -103,7 +107,8 @@ func TestFilesAreToldByTheNamesThatTheBuildGaveThem(t *testing.T) {
 	}
 }
 
-func TestWhatElementsDoNotHaveIsRefused(t *testing.T) {
+func TestWhatElementsDoNotHaveIsRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	change := func(old, new string) func(*testing.T, fstest.MapFS) {
 		return func(t *testing.T, site fstest.MapFS) {
 			withElement(":::element attributes")(t, site)

@@ -36,15 +36,15 @@ var (
 	embedValue = regexp.MustCompile(`\{\{embed:(.*?)\}\}`)
 )
 
-// file returns a file by its name without the hash. When pages are only being checked there are no
-// built files, and it returns an empty one.
+// file returns a file by its name without the hash. When pages are only being checked or previewed
+// there are no built files, and it returns one of unknown size and integrity.
 func (e Embed) file(name string) (EmbedFile, error) {
 	known := slices.Concat(embedFiles["files"], embedFiles["others"])
 	if !slices.Contains(known, name) {
 		return EmbedFile{}, fmt.Errorf("unknown file %q: use %s", name, strings.Join(known, ", "))
 	}
 	if len(e.Files) == 0 {
-		return EmbedFile{Name: name, Integrity: "sha384-"}, nil
+		return EmbedFile{Name: name, Integrity: "sha384-…"}, nil
 	}
 	for _, f := range e.Files {
 		ext := path.Ext(f.Name)
@@ -94,6 +94,9 @@ func (e Embed) value(query, site string) (string, error) {
 }
 
 func formatSize(bytes int64) string {
+	if bytes == 0 { // the file is not built yet
+		return "… kB"
+	}
 	if bytes < 1_000_000 {
 		return fmt.Sprintf("%.0f kB", float64(bytes)/1e3)
 	}

@@ -3,9 +3,12 @@ package page
 import (
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
-func TestEachScenarioIsInExactlyOneSubject(t *testing.T) {
+func TestEachScenarioIsInExactlyOneSubject_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, c := range []struct{ json, want string }{
 		{`{"retries": ["lost-ack"]}`, ""},
 		{`{}`, `scenario "lost-ack" is missing`},

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
 const exercise = `:::exercise second-order
@@ -51,7 +53,8 @@ func TestAnExerciseCanKeepAnOlderID(t *testing.T) {
 	wants(t, page, `id="playground-first" preset="second-order"`)
 }
 
-func TestBadExercisesAreRefused(t *testing.T) {
+func TestBadExercisesAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	with := func(old, new string) func(*testing.T, fstest.MapFS) {
 		return both("lesson", playground, strings.Replace(exercise, old, new, 1))
 	}

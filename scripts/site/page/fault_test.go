@@ -9,6 +9,7 @@ import (
 	"testing/fstest"
 
 	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -84,7 +85,8 @@ func checkFaults(t *testing.T, cases []faultCase) {
 	}
 }
 
-func TestGoldenOutputThatDoesNotHoldIsRefused(t *testing.T) {
+func TestGoldenOutputThatDoesNotHoldIsRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"golden output without a name", both("index", ":::golden recovery", ":::golden"),
 			thIndex, ":::golden\n", "want :::golden FILE"},
@@ -112,7 +114,8 @@ func TestGoldenOutputThatDoesNotHoldIsRefused(t *testing.T) {
 	})
 }
 
-func TestBadMessagesAreRefused(t *testing.T) {
+func TestBadMessagesAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	inBoth := func(old, new string) func(*testing.T, fstest.MapFS) {
 		return func(t *testing.T, s fstest.MapFS) {
 			edit(t, s, thMessages, old, new)
@@ -151,7 +154,8 @@ func TestARunThatDiffersFromItsGoldenFileIsRefused(t *testing.T) {
 	}
 }
 
-func TestAFileThatIsMissingOrBrokenIsOneFault(t *testing.T) {
+func TestAFileThatIsMissingOrBrokenIsOneFault_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, tc := range []struct {
 		story, says string
 		change      func(fstest.MapFS)

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -52,7 +54,8 @@ func TestAGuideCanKeepItsReleasedID(t *testing.T) {
 	wants(t, page, `data-player="guide-old"`, `<klog-playground id="guide-old"`)
 }
 
-func TestMistakesInAGuidesMarkdown(t *testing.T) {
+func TestMistakesInAGuidesMarkdown_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for body, want := range map[string]string{
 		"Text.\n":                         `guides/tea.json:1: no page shows the guide "tea"`,
 		":::guide rice\n1. A\n:::\n":      `index.md:8: unknown guide "rice"`,
@@ -71,7 +74,8 @@ func TestMistakesInAGuidesMarkdown(t *testing.T) {
 	}
 }
 
-func TestAPageMustAgreeWithItsGuess(t *testing.T) {
+func TestAPageMustAgreeWithItsGuess_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const (
 		guide = `{"tea": {"script": ["send tea"], "steps": [{"run": ["resend"],
 			"guess": {"id": "teas", "choices": ["expect log=tea", "expect log=tea,tea"]}}]}}`

@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"kaenlog/scripts/testtier"
 	"kaenlog/wasm/httpapi"
 )
 
 // The figures are what the manual's curl prints of the same requests, and a golden file's size.
-func TestThePageTellsWhatTheAPIAnswers(t *testing.T) {
+func TestThePageTellsWhatTheAPIAnswers_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	want := map[string][3]string{
 		"list":   {"200", "application/json", ""},
 		"golden": {"200", "text/plain; charset=utf-8", "6,263"},

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -122,7 +124,8 @@ func TestWithoutScriptsAnIncidentShowsItsEvidenceAndFoldsItsAnswers(t *testing.T
 	}
 }
 
-func TestOnlyTheListLeadsToAnIncident(t *testing.T) {
+func TestOnlyTheListLeadsToAnIncident_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	files := renderWithIncident(t, testAssets)
 	wants(t, string(files["en/on-call.html"]), `href="on-call-late.html"`, "<span>Lag</span>",
 		`class="spark-main" d="M0,100 `, "<b>Late orders</b>", `rel="next" href="lesson.html"`)
@@ -162,7 +165,8 @@ func TestTheSearchHasOnlyAnIncidentsTitleAndAlert(t *testing.T) {
 	}
 }
 
-func TestAMistakeInAnIncidentIsReported(t *testing.T) {
+func TestAMistakeInAnIncidentIsReported_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, tc := range []struct{ file, old, new, want string }{
 		{lateFile, "handled-count=44", "handled-count=90", "no single choice meets the goal"},
 		{lateFile, `"lag"`, `"lags"`, `the run has no chart "lags"`},

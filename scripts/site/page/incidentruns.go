@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io/fs"
 	"strings"
-	"sync"
 	"time"
 
 	"kaenlog/scripts/internal/recording"
@@ -47,28 +46,9 @@ func (c *course) loadIncidents() {
 }
 
 func (c *course) playIncidents() {
-	c.forEachIncident(func(in *playedIncident, errs *source.Errors) { in.play(c.repo, errs) })
-}
-
-// CheckIncidents tries each choice of each incident. That takes longer than all of Load, and no
-// page depends on it, so it is a step of its own. Errors are as for Load.
-func (s *Sources) CheckIncidents() error {
-	c := s.newCourse(Assets{})
-	c.forEachIncident(func(in *playedIncident, errs *source.Errors) { in.Check(errs) })
-	return c.errs.Err()
-}
-
-// forEachIncident works on all incidents in parallel, and collects their errors.
-func (c *course) forEachIncident(work func(*playedIncident, *source.Errors)) {
-	errs := make([]source.Errors, len(c.incidents))
-	var all sync.WaitGroup
-	for i, in := range c.incidents {
-		all.Go(func() { work(in, &errs[i]) })
-	}
-	all.Wait()
-	for _, some := range errs {
-		c.errs.Merge(some)
-	}
+	source.InParallel(c.incidents, c.errs, func(in *playedIncident, errs *source.Errors) {
+		in.play(c.repo, errs)
+	})
 }
 
 func (in *playedIncident) pos() source.Pos {

@@ -1,8 +1,13 @@
 package page
 
-import "testing"
+import (
+	"testing"
 
-func TestThePictureKeyHasItsMarksInWords(t *testing.T) {
+	"kaenlog/scripts/testtier"
+)
+
+func TestThePictureKeyHasItsMarksInWords_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	wants(t, string(renderSite(t)["en/picture-key.html"]),
 		`<a href="picture-key.html" aria-current="page">`,
 		`<div class="marks">`, `<dt>On disk</dt><dd>A record `,

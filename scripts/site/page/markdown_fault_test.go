@@ -3,6 +3,8 @@ package page
 import (
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -15,7 +17,8 @@ func beforeIt(line, text string) func(*testing.T, fstest.MapFS) {
 	return both("lesson", line, text+"\n\n"+line)
 }
 
-func TestMarkdownOfAnotherKindIsRefused(t *testing.T) {
+func TestMarkdownOfAnotherKindIsRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a directive nobody knows", both("index", ":::golden recovery", ":::goldne recovery"),
 			thIndex, ":::goldne", `unknown directive ":::goldne"`},
@@ -65,7 +68,8 @@ func TestMarkdownOfAnotherKindIsRefused(t *testing.T) {
 	})
 }
 
-func TestHeadingsOutOfOrderAreRefused(t *testing.T) {
+func TestHeadingsOutOfOrderAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a heading without an id", both("index", " {#dedup}", ""), enIndex, "## The ack is lost",
 			"heading has no id"},
@@ -88,7 +92,8 @@ func TestHeadingsOutOfOrderAreRefused(t *testing.T) {
 	})
 }
 
-func TestLinksThatLeadNowhereAreRefused(t *testing.T) {
+func TestLinksThatLeadNowhereAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"to no id of the page", beforeIt(playground, "[x](#nowhere)"), thLesson, "[x]",
 			"link to #nowhere: site/content/th/lesson.md has no such id"},
@@ -112,7 +117,8 @@ func TestLinksThatLeadNowhereAreRefused(t *testing.T) {
 	})
 }
 
-func TestTranslationsOfAnotherShapeAreRefused(t *testing.T) {
+func TestTranslationsOfAnotherShapeAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	gone := func(name string) func(*testing.T, fstest.MapFS) {
 		return func(_ *testing.T, s fstest.MapFS) { delete(s, name) }
 	}

@@ -3,9 +3,12 @@ package page
 import (
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
-func TestMissingPageLeadsBack(t *testing.T) {
+func TestMissingPageLeadsBack_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for site, want := range map[string][]string{
 		"": {`href="assets/a.css"`, `href="../assets/a.css"`, `href="index.html"`,
 			`href="../index.html"`, `<section lang="en">`, `href="index.html"`, `href="../index.html"`},
@@ -23,7 +26,8 @@ func TestMissingPageLeadsBack(t *testing.T) {
 	}
 }
 
-func TestCardsNameThePage(t *testing.T) {
+func TestCardsNameThePage_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	files := renderFrom(t, repoSources(t), Assets{Site: "https://example.org/log/"})
 	for name, address := range map[string]string{
 		"index.html": "", "en/index.html": "en/", "en/primer.html": "en/primer.html",

@@ -26,6 +26,9 @@ type Assets struct {
 	Embed          Embed
 	EmbedPage      string // the script of EmbedName
 	HTTPDownloadMB string // what the first request of the :::http form downloads: "1.6"
+
+	// Only the pages that are served during a build have these, for the notice of its progress.
+	PreviewJS, PreviewCSS string
 }
 
 // Download is an offline copy of the course.

@@ -10,9 +10,11 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
+	"kaenlog/scripts/testtier"
 )
 
-func TestDemosContainTheGoldenTextOfThePagesLanguage(t *testing.T) {
+func TestDemosContainTheGoldenTextOfThePagesLanguage_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	for _, l := range langs {
 		page := string(pages[l.dir+"demos.html"])
@@ -32,7 +34,8 @@ func TestDemosContainTheGoldenTextOfThePagesLanguage(t *testing.T) {
 	}
 }
 
-func TestPagesObeyAStrictPolicy(t *testing.T) {
+func TestPagesObeyAStrictPolicy_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	forbidden := map[string]*regexp.Regexp{
 		"a style element":      regexp.MustCompile(`(?i)<style`),
 		"a style attribute":    regexp.MustCompile(`(?i)\sstyle=`),
@@ -55,7 +58,8 @@ func TestPagesObeyAStrictPolicy(t *testing.T) {
 	}
 }
 
-func TestIDsAreUniqueAndEveryReferenceLeadsToOne(t *testing.T) {
+func TestIDsAreUniqueAndEveryReferenceLeadsToOne_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	id := regexp.MustCompile(`\sid="([^"]+)"`)
 	ref := regexp.MustCompile(`\s(?:href="#|for="|aria-labelledby="|aria-describedby="|` +
 		`aria-controls="|fill="url\(#)([^")]+)`)
@@ -77,7 +81,8 @@ func TestIDsAreUniqueAndEveryReferenceLeadsToOne(t *testing.T) {
 	}
 }
 
-func TestBothLanguagesHaveTheSamePlaces(t *testing.T) {
+func TestBothLanguagesHaveTheSamePlaces_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	id := regexp.MustCompile(`\sid="([^"]+)"`)
 	ids := func(name string) string {
@@ -95,7 +100,8 @@ func TestBothLanguagesHaveTheSamePlaces(t *testing.T) {
 	}
 }
 
-func TestAssetsAreRelativeToThePage(t *testing.T) {
+func TestAssetsAreRelativeToThePage_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	for name, root := range map[string]string{"index.html": "", "en/index.html": "../",
 		"03-produce.html": "", "en/03-produce.html": "../"} {
@@ -118,7 +124,8 @@ func TestAssetsAreRelativeToThePage(t *testing.T) {
 	}
 }
 
-func TestRenderingTwiceGivesTheSameBytes(t *testing.T) {
+func TestRenderingTwiceGivesTheSameBytes_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	a := renderSite(t)
 	b := renderFrom(t, repoSources(t), testAssets)
 	for name := range a {

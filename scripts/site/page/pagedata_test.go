@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
 var dataBlock = regexp.MustCompile(`<script type="application/json" id="page-data">(.*)</script>\n`)
@@ -28,7 +30,8 @@ func renderPage(t *testing.T, body string, assets Assets) map[string][]byte {
 	return pages
 }
 
-func TestAPageCarriesOnlyTheDataOfItsWidgets(t *testing.T) {
+func TestAPageCarriesOnlyTheDataOfItsWidgets_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, c := range []struct{ file, body, want string }{
 		{"index.html", "Text.\n", ""},
 		{"index.html", ":::playground retry\n", "preset:retry"},

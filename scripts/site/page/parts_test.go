@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // wants looks for pieces of HTML, in this order.
@@ -117,7 +119,8 @@ func TestTheGlossaryHasEveryTermAndWhereItIsExplained(t *testing.T) {
 	wants(t, string(pages["glossary.html"]), `<div id="term-batch">`, `record ที่เดินทางด้วยกัน`)
 }
 
-func TestPagesLeadToEachOtherInTheOrderOfTheList(t *testing.T) {
+func TestPagesLeadToEachOtherInTheOrderOfTheList_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	pages := renderTestSite(t)
 	wants(t, string(pages["en/lesson.html"]),
 		`<link rel="alternate" hreflang="th" href="../lesson.html">`, `<nav class="pages card"`,
@@ -155,7 +158,8 @@ func TestEveryPageMessageIsUsed(t *testing.T) {
 	}
 }
 
-func TestHeadingsGoDownOneLevelAtATime(t *testing.T) {
+func TestHeadingsGoDownOneLevelAtATime_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	heading := regexp.MustCompile(`<h([1-6])[ >]|role="heading" aria-level="([1-6])"`)
 	for name, page := range renderSite(t) {
 		if path.Ext(name) != ".html" {
@@ -177,7 +181,8 @@ func TestHeadingsGoDownOneLevelAtATime(t *testing.T) {
 	}
 }
 
-func TestASubjectBeginsAGroupInTheContents(t *testing.T) {
+func TestASubjectBeginsAGroupInTheContents_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	wants(t, string(renderSite(t)["en/questions.html"]),
 		`<strong class="toc-subject">Consumer groups</strong><a href="#more-consumers">`,
 		`<li><a href="#consumer-dies">`)

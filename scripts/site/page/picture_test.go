@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/picture"
 	"kaenlog/scripts/site/messages"
+	"kaenlog/scripts/testtier"
 )
 
 // goldenPictures draws what the site draws of a demo.
@@ -81,7 +82,8 @@ func elementsOf(t *testing.T, figure string) []svgElement {
 	}
 }
 
-func TestEveryPictureIsWholeInThePage(t *testing.T) {
+func TestEveryPictureIsWholeInThePage_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	for _, l := range langs {
 		page := string(pages[l.dir+"03-produce.html"])
@@ -91,7 +93,8 @@ func TestEveryPictureIsWholeInThePage(t *testing.T) {
 	}
 }
 
-func TestEveryDemosPicturesCanBeAskedFor(t *testing.T) {
+func TestEveryDemosPicturesCanBeAskedFor_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, spec := range demo.Specs() {
 		for i, p := range goldenPictures(t, langs[0], spec.Name) {
 			site := copySite(t)
@@ -165,7 +168,8 @@ func sentencesOf(t *testing.T, l lang, p *picture.Picture, figure string) {
 	}
 }
 
-func TestWordsOfPicturesThatDoNotHoldAreRefused(t *testing.T) {
+func TestWordsOfPicturesThatDoNotHoldAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a missing message", in(enDemo, `.batch.covered":`, `.batch.unused":`), enFolder, "",
 			`missing message "picture.batch.covered"`},

@@ -10,6 +10,7 @@ import (
 	"testing/fstest"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/testtier"
 )
 
 // overlay is the real repository with some files added or replaced.
@@ -31,7 +32,8 @@ func (o overlay) Glob(pattern string) ([]string, error) {
 	return append(existing, added...), err
 }
 
-func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {
+func TestANewChapterNeedsOnlyContentFiles_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const script = "send mango --drop ack\nresend\nexpect log-end=2\n"
 	const chapter = "---\ntitle: Mango\ndescription: Mango\n---\n\n# Mango {#top}\n\n" +
 		":::playground mango\n\n## Exercise {#exercise}\n\n:::exercise two-mangoes\n" +
@@ -116,7 +118,8 @@ func TestAGoldenScenarioShowsItsCommittedTranscript(t *testing.T) {
 	}
 }
 
-func TestBadPlaygroundsAreRefused(t *testing.T) {
+func TestBadPlaygroundsAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const presets, klog = "content/presets/lesson.json", "content/scenarios/lost-ack.klog"
 	arg := func(text string) func(*testing.T, fstest.MapFS) {
 		return both("lesson", playground, ":::playground "+text)
@@ -185,7 +188,8 @@ func TestAnchorsDoNotStartAPart(t *testing.T) {
 	}
 }
 
-func TestOnlyTheHostedSiteHasTheInspectorAndTheHTTPForm(t *testing.T) {
+func TestOnlyTheHostedSiteHasTheInspectorAndTheHTTPForm_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, medium := range []Medium{Site, Zip, Single} {
 		page := renderBody(t, "Text.\n\n## Files {#files}\n\n:::inspector\n\n:::http\n", medium)
 		wants(t, page, `class="part has-heading asks wide"`, `<details class="http-all"`)

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
 const programLesson = `:::code tea
@@ -101,7 +103,8 @@ func TestADownloadLinkHoldsTheProgramWithoutMarkers(t *testing.T) {
 	}
 }
 
-func TestBadProgramsAreRefused(t *testing.T) {
+func TestBadProgramsAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	with := func(old, new string) func(*testing.T, fstest.MapFS) {
 		return func(t *testing.T, site fstest.MapFS) {
 			addProgram(t, site)

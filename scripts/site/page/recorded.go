@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"strconv"
 	"strings"
+	"sync"
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/archive"
@@ -29,7 +30,36 @@ func (l *layout) record(name string, g *guide.Guide) string {
 	if l.assets.RunsDir == "" {
 		return ""
 	}
-	request := map[string]string{"lang": l.Lang, "everyStep": "true",
+	return l.addRuns(name, l.guideRuns()[guideInLanguage{g, l.Lang}])
+}
+
+type guideInLanguage struct {
+	*guide.Guide
+	lang string
+}
+
+// recordGuides plays all guides in parallel, and returns the JSON of their runs.
+func (s *Sources) recordGuides() map[guideInLanguage][]byte {
+	recorded := map[guideInLanguage][]byte{}
+	var mu sync.Mutex
+	var all sync.WaitGroup
+	for _, g := range s.guides {
+		for _, lang := range Languages() {
+			all.Go(func() {
+				key := guideInLanguage{g, lang}
+				runs := key.play()
+				mu.Lock()
+				defer mu.Unlock()
+				recorded[key] = runs
+			})
+		}
+	}
+	all.Wait()
+	return recorded
+}
+
+func (g guideInLanguage) play() []byte {
+	request := map[string]string{"lang": g.lang, "everyStep": "true",
 		"newest": strconv.FormatBool(strings.Contains(g.Views, "batch"))}
 	runs := make([]recordedRun, len(g.Tracks))
 	for i, track := range g.Tracks {
@@ -37,7 +67,7 @@ func (l *layout) record(name string, g *guide.Guide) string {
 		_ = json.Unmarshal(answer, &runs[i]) // the engine writes valid JSON
 	}
 	data, _ := json.Marshal(runs)
-	return l.addRuns(name, data)
+	return data
 }
 
 // addRuns adds a file with the JSON of some recorded runs, and returns its URL.

@@ -7,9 +7,12 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
-func TestTheCardsTheMenuAndNextFollowTheRoute(t *testing.T) {
+func TestTheCardsTheMenuAndNextFollowTheRoute_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	route := strings.Fields(`primer 09-partitions 05-offsets 10-groups 04-fetch
 		03-produce 07-idem 12-producer 08-replication 13-failures 11-transactions
 		01-batch 02-segments 06-compaction recovery`)
@@ -38,7 +41,8 @@ func TestTheCardsTheMenuAndNextFollowTheRoute(t *testing.T) {
 		`<a class="onward" href="05-offsets.html">`, `Going deeper</h2>`)
 }
 
-func TestAMistakeInTheRouteIsReported(t *testing.T) {
+func TestAMistakeInTheRouteIsReported_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a part without lessons", in(pageList, `"lesson"`, `"lesson", {"part": "basics"}`), pageList,
 			`{"part"`, `a part of the route needs "lessons": a list of pages`},
@@ -50,7 +54,8 @@ func TestAMistakeInTheRouteIsReported(t *testing.T) {
 	})
 }
 
-func TestATermOfTheFirstPartIsLinkedWhereItIsFirstUsed(t *testing.T) {
+func TestATermOfTheFirstPartIsLinkedWhereItIsFirstUsed_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for text, complaint := range map[string]string{
 		"A [batch](term:batch) is sent. Batches are stored.":          "",
 		"## Batches {#b}\n\nRun `batch`, or read [on batches](#b).":   "",

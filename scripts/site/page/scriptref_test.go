@@ -5,9 +5,12 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
-func TestTheReferenceShowsTheEnginesTables(t *testing.T) {
+func TestTheReferenceShowsTheEnginesTables_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	for file, wants := range map[string][]string{
 		"en/reference.html": {`id="command-send"`, `<a href="#option-json">[--json [KEY=]JSON]</a>`,
@@ -23,7 +26,8 @@ func TestTheReferenceShowsTheEnginesTables(t *testing.T) {
 	}
 }
 
-func TestTheReferenceMustMatchTheEngine(t *testing.T) {
+func TestTheReferenceMustMatchTheEngine_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	for _, c := range []struct{ kinds, old, new, want string }{
 		{"settings", `"fsync"`, `"sync"`, `the engine has the setting "fsync": describe it here`},
 		{"errors", `"NONE"`, `"FINE"`, `"FINE" is not one of the engine's errors`},

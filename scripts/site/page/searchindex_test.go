@@ -4,9 +4,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
-func TestEverySearchResultLeadsToAPlace(t *testing.T) {
+func TestEverySearchResultLeadsToAPlace_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	indexes, err := repoSources(t).SearchIndexes(testAssets)
 	if err != nil {
 		t.Fatal(err)
@@ -30,7 +33,8 @@ func TestEverySearchResultLeadsToAPlace(t *testing.T) {
 	}
 }
 
-func TestAPageCarriesTheDefinitionsOfItsTermsOnce(t *testing.T) {
+func TestAPageCarriesTheDefinitionsOfItsTermsOnce_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	html := string(renderSite(t)["en/09-partitions.html"])
 	prose, _, _ := strings.Cut(html, `<template id="terms">`)
 	linked := map[string]bool{}

@@ -140,7 +140,7 @@ func render(site fstest.MapFS, assets Assets, repo fstest.MapFS) (map[string][]b
 	if err != nil {
 		return nil, err
 	}
-	if err := sources.CheckIncidents(); err != nil {
+	if err := sources.Check(); err != nil {
 		return nil, err
 	}
 	return sources.Render(assets)

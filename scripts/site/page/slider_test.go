@@ -3,9 +3,12 @@ package page
 import (
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
-func TestASliderListsItsNotesWithoutScripts(t *testing.T) {
+func TestASliderListsItsNotesWithoutScripts_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const (
 		guide = `{"tea": {"script": [], "steps": [{"run": ["send tea"]}], "timeline": true,
 			"slider": {"values": "1..3", "value": "2", "run": ["send tea%i%"],

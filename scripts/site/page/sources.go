@@ -1,7 +1,11 @@
 package page
 
 import (
+	"errors"
 	"io/fs"
+	"maps"
+	"slices"
+	"sync"
 
 	"kaenlog/scripts/site/excerpt"
 	"kaenlog/scripts/site/guide"
@@ -10,7 +14,7 @@ import (
 	"kaenlog/scripts/site/source"
 )
 
-// Sources is a repository whose scripts have all been played and checked. That takes longer than
+// Sources is a repository whose scripts have been played. That takes longer than
 // writing the pages, so a build loads it once and renders every medium from it.
 type Sources struct {
 	repo      fs.FS
@@ -23,6 +27,9 @@ type Sources struct {
 	excerpts  map[string]excerpt.Excerpt
 	programs  map[string]program.Program
 	languages []program.Language // of the programs
+
+	// guideRuns returns recordGuides, which runs only once, and only if a rendering needs it.
+	guideRuns func() map[guideInLanguage][]byte
 }
 
 // Load reads a file system that is rooted at the repository.
@@ -30,6 +37,7 @@ type Sources struct {
 // Errors: all problems that one phase found, each as a line "file:line: message".
 func Load(repo fs.FS) (*Sources, error) {
 	s := &Sources{repo: repo}
+	s.guideRuns = sync.OnceValue(s.recordGuides)
 	c := s.newCourse(Assets{})
 	err := c.run(func() {
 		s.presets, s.scenarios = preset.Load(repo, c.errs)
@@ -46,6 +54,24 @@ func Load(repo fs.FS) (*Sources, error) {
 		return nil, err
 	}
 	return s, nil
+}
+
+// Check plays what no page depends on: the scenarios, the exercises' solutions, each value of each
+// slider and each choice of each incident. That takes longer than Load. Errors are as for Load.
+func (s *Sources) Check() error {
+	var errs source.Errors
+	preset.Check(s.presets, s.scenarios, &errs)
+	source.InParallel(s.incidents, &errs, func(in *playedIncident, errs *source.Errors) {
+		in.Check(errs)
+	})
+	return errors.Join(errs.Err(), s.CheckSliders())
+}
+
+// CheckSliders is the part of Check that ListSteps depends on.
+func (s *Sources) CheckSliders() error {
+	var errs source.Errors
+	source.InParallel(slices.Collect(maps.Values(s.guides)), &errs, (*guide.Guide).CheckSlider)
+	return errs.Err()
 }
 
 func (s *Sources) newCourse(assets Assets) *course {

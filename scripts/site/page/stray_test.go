@@ -2,9 +2,12 @@ package page
 
 import (
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
-func TestMarksThatWouldBeShownAsTypedAreRefused(t *testing.T) {
+func TestMarksThatWouldBeShownAsTypedAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const value = "recovery:torn-tail.kept.keptBytes"
 	says := func(mark string) string { return `stray "` + mark + `"` }
 	var cases []faultCase

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/testtier"
 )
 
 // paperColours returns the page background of each colour scheme. The contrast of all tokens is
@@ -107,7 +108,8 @@ func TestGradientsThatBlendAreTold(t *testing.T) {
 	}
 }
 
-func TestTheBrowserBarHasThePapersColour(t *testing.T) {
+func TestTheBrowserBarHasThePapersColour_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	light, dark := paperColours(t)
 	page := string(renderSite(t)["index.html"])
 	for scheme, colour := range map[string]string{"light": light, "dark": dark} {

@@ -4,9 +4,12 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
-func TestBytesThatAreNoTextAreRefused(t *testing.T) {
+func TestBytesThatAreNoTextAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	crlf := func(name string) func(*testing.T, fstest.MapFS) {
 		return func(_ *testing.T, s fstest.MapFS) {
 			s[name].Data = []byte(strings.ReplaceAll(string(s[name].Data), "\n", "\r\n"))

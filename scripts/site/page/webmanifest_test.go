@@ -3,6 +3,8 @@ package page
 import (
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/testtier"
 )
 
 // TestTheManifestHasTheColoursOfThePages: a program's window begins in the colour of its pages.
@@ -12,8 +14,9 @@ func TestTheManifestHasTheColoursOfThePages(t *testing.T) {
 	}
 }
 
-// TestOnlyASiteThatCanBeSavedSaysSo: pages of a disk have no manifest and no button.
-func TestOnlyASiteThatCanBeSavedSaysSo(t *testing.T) {
+// TestOnlyASiteThatCanBeSavedSaysSo_CI: pages of a disk have no manifest and no button.
+func TestOnlyASiteThatCanBeSavedSaysSo_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	saved := testAssets
 	saved.Installable = true
 	for _, assets := range []Assets{testAssets, saved} {

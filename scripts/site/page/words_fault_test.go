@@ -5,9 +5,11 @@ import (
 	"testing/fstest"
 
 	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/testtier"
 )
 
-func TestQuestionsWithoutTheirAnswerAreRefused(t *testing.T) {
+func TestQuestionsWithoutTheirAnswerAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a quiz without an id", both("lesson", ":::quiz survives", ":::quiz"), thLesson, ":::quiz",
 			"invalid name"},
@@ -57,7 +59,8 @@ func TestQuestionsWithoutTheirAnswerAreRefused(t *testing.T) {
 	})
 }
 
-func TestWrongValuesAreRefused(t *testing.T) {
+func TestWrongValuesAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	value := func(path string) func(*testing.T, fstest.MapFS) {
 		return beforeIt(playground, "Here: {{"+path+"}}.")
 	}
@@ -83,7 +86,8 @@ func TestWrongValuesAreRefused(t *testing.T) {
 	})
 }
 
-func TestSourcesAndTermsThatDoNotHoldAreRefused(t *testing.T) {
+func TestSourcesAndTermsThatDoNotHoldAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a source that is not there", both("lesson", "[^cut]", "[^cat]"), thLesson, "[^cat]",
 			`unknown reference "cat"`},
@@ -127,7 +131,8 @@ func TestSourcesAndTermsThatDoNotHoldAreRefused(t *testing.T) {
 	})
 }
 
-func TestSpellingsTheGlossarySpeaksAgainstAreRefused(t *testing.T) {
+func TestSpellingsTheGlossarySpeaksAgainstAreRefused_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	const says = `"batchlet": the glossary says "batch"`
 	word := func(name, old string) func(*testing.T, fstest.MapFS) {
 		return in(name, old, "batchlet "+old)

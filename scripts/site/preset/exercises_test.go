@@ -10,6 +10,7 @@ import (
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/testtier"
 )
 
 const solved = 0
@@ -108,7 +109,8 @@ var attempts = map[string]map[string]int{
 	},
 }
 
-func TestEachMistakeGetsItsOwnFeedback(t *testing.T) {
+func TestEachMistakeGetsItsOwnFeedback_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	var errs source.Errors
 	presets, _ := Load(os.DirFS("../../.."), &errs)
 	if err := errs.Err(); err != nil {

@@ -1,6 +1,6 @@
 // Package preset reads what a playground can start from: the presets in site/content/presets
-// and the scenarios in site/content/scenarios. It runs every script, and rejects an exercise that
-// one irrelevant command solves.
+// and the scenarios in site/content/scenarios. Check runs every script, and rejects an exercise
+// that one irrelevant command solves.
 package preset
 
 import (
@@ -30,6 +30,8 @@ type Preset struct {
 	Commands string `json:"-"`                  // that an exercise allows after Setup; "" for all
 	Solution string `json:"-"`                  // follows Setup, in place of the rest of Script
 	Example  string `json:"-"`                  // the scenario for readers without JavaScript
+
+	node *source.Node // where it is defined
 }
 
 // Original returns the name of the scenario that "shop-NAME" retells with the till and the kitchen,
@@ -52,12 +54,24 @@ func Load(repo fs.FS, errs *source.Errors) (map[string]Preset, map[string]string
 		name := strings.TrimSuffix(path.Base(file), ".klog")
 		source.CheckID(source.Start(file), name, errs)
 		src, _ := source.ReadText(repo, file, errs)
-		for _, err := range scenario.Play(src, scenario.Options{}).Errors() {
-			errs.Add(source.Pos{File: file, Line: err.Line}, "the scenario fails: %s", err.Message)
-		}
 		scenarios[name] = string(src)
 	}
 	return loadPresets(repo, scenarios, errs), scenarios
+}
+
+// Check runs what Load has returned.
+func Check(presets map[string]Preset, scenarios map[string]string, errs *source.Errors) {
+	for name, script := range scenarios {
+		file := ScenarioDir + "/" + name + ".klog"
+		for _, err := range scenario.Play([]byte(script), scenario.Options{}).Errors() {
+			errs.Add(source.Pos{File: file, Line: err.Line}, "the scenario fails: %s", err.Message)
+		}
+	}
+	for _, p := range presets {
+		for _, problem := range exerciseOf(p.node).Check() {
+			errs.Add(position(p.node, problem), "%s", problem.Message)
+		}
+	}
 }
 
 func loadPresets(repo fs.FS, scenarios map[string]string, errs *source.Errors) map[string]Preset {
@@ -86,14 +100,15 @@ func loadPresets(repo fs.FS, scenarios map[string]string, errs *source.Errors) m
 func read(n *source.Node, errs *source.Errors) Preset {
 	n.CheckFields(nil, []string{"controls", "views", "example", "commands"},
 		[]string{"setup", "script", "goal", "solution"}, errs)
-	e := scenario.Exercise{Setup: text(n, "setup"), Script: text(n, "script"), Goal: text(n, "goal"),
-		Solution: text(n, "solution"), Commands: n.Get("commands")}
-	for _, problem := range e.Check() {
-		errs.Add(position(n, problem), "%s", problem.Message)
-	}
+	e := exerciseOf(n)
 	return Preset{Script: e.Setup + e.Script, Setup: e.Setup, Commands: e.Commands, Goal: e.Goal,
 		Solution: e.Solution, Controls: n.Get("controls"), Views: n.Get("views"),
-		Example: n.Get("example")}
+		Example: n.Get("example"), node: n}
+}
+
+func exerciseOf(n *source.Node) scenario.Exercise {
+	return scenario.Exercise{Setup: text(n, "setup"), Script: text(n, "script"), Goal: text(n, "goal"),
+		Solution: text(n, "solution"), Commands: n.Get("commands")}
 }
 
 // text joins the lines of a preset's field.

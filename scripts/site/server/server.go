@@ -36,9 +36,9 @@ var contentTypes = map[string]string{
 	".xml":         "application/xml; charset=utf-8",
 }
 
-// handler serves the site in the folder dir. The folder is opened anew for each request, so a
-// build that replaces it is seen at once.
-func handler(dir string) http.Handler {
+// handler serves the preview until it is finished, and then the site in the folder dir.
+func handler(dir string, preview *Preview) http.Handler {
+	files := preview.handler(folderHandler(dir))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("Cache-Control", "no-store")
@@ -51,6 +51,13 @@ func handler(dir string) http.Handler {
 				"405: GET หรือ HEAD เท่านั้น · method not allowed: use GET or HEAD")
 			return
 		}
+		files.ServeHTTP(w, r)
+	})
+}
+
+// folderHandler opens dir anew for each request, so a build that replaces it is seen at once.
+func folderHandler(dir string) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		root, err := os.OpenRoot(dir)
 		if err != nil {
 			answer(w, http.StatusServiceUnavailable,
@@ -189,9 +196,22 @@ func Listen(host string, port int, stderr io.Writer) (net.Listener, error) {
 	return l, err
 }
 
-// Serve prints its addresses and serves dir until ctx ends, then lets running requests finish.
-func Serve(ctx context.Context, l net.Listener, dir string, stdout io.Writer) error {
-	server := &http.Server{Handler: handler(dir), ReadHeaderTimeout: 10 * time.Second}
+// Serve waits for the preview to open, and prints its addresses. It serves the preview and then dir
+// until ctx ends, and lets running requests finish.
+func Serve(
+	ctx context.Context, l net.Listener, dir string, preview *Preview, stdout io.Writer,
+) error {
+	select {
+	case <-preview.opened:
+	case <-ctx.Done():
+		return nil
+	}
+	server := &http.Server{
+		Handler:           handler(dir, preview),
+		ReadHeaderTimeout: 10 * time.Second,
+		// This ends the requests that wait for the build.
+		BaseContext: func(net.Listener) context.Context { return ctx },
+	}
 	done := make(chan error, 1)
 	go func() { done <- server.Serve(l) }()
 	fmt.Fprintf(stdout, "%s\nEnglish: %[1]sen/\n", addressOf(l.Addr()))

@@ -60,7 +60,7 @@ func ask(t *testing.T, s *httptest.Server, method, rawPath string) (*http.Respon
 }
 
 func TestServerAnswersFilesWithTheirTypes(t *testing.T) {
-	s := httptest.NewServer(handler(built(t)))
+	s := httptest.NewServer(handler(built(t), finishedPreview()))
 	defer s.Close()
 	for _, row := range []struct{ path, contentType, body string }{
 		{"/", "text/html; charset=utf-8", "<!doctype html>ไทย"},
@@ -85,7 +85,7 @@ func TestServerAnswersFilesWithTheirTypes(t *testing.T) {
 }
 
 func TestServerSendsItsHeadersWithEveryAnswer(t *testing.T) {
-	s := httptest.NewServer(handler(built(t)))
+	s := httptest.NewServer(handler(built(t), finishedPreview()))
 	defer s.Close()
 	for _, path := range []string{"/", "/no-such-page", "/en", "/assets/klog.12.wasm"} {
 		res, _ := ask(t, s, http.MethodGet, path)
@@ -123,7 +123,7 @@ func TestServerFindsNothingOutsideTheSiteAndListsNothing(t *testing.T) {
 	if err := os.Symlink(secret, filepath.Join(dir, "link.txt")); err != nil {
 		t.Fatal(err)
 	}
-	s := httptest.NewServer(handler(dir))
+	s := httptest.NewServer(handler(dir, finishedPreview()))
 	defer s.Close()
 	for _, path := range []string{
 		"/../secret.txt", "/%2e%2e/secret.txt", "/..%2fsecret.txt", "/en/../../secret.txt",
@@ -139,7 +139,7 @@ func TestServerFindsNothingOutsideTheSiteAndListsNothing(t *testing.T) {
 }
 
 func TestServerSendsAFolderToItsSlash(t *testing.T) {
-	s := httptest.NewServer(handler(built(t)))
+	s := httptest.NewServer(handler(built(t), finishedPreview()))
 	defer s.Close()
 	res, _ := ask(t, s, http.MethodGet, "/en?x=1")
 	if res.StatusCode != 301 || res.Header.Get("Location") != "./en/?x=1" {
@@ -156,7 +156,7 @@ func TestServerSendsAFolderToItsSlash(t *testing.T) {
 }
 
 func TestServerTakesGetAndHeadOnly(t *testing.T) {
-	s := httptest.NewServer(handler(built(t)))
+	s := httptest.NewServer(handler(built(t), finishedPreview()))
 	defer s.Close()
 	res, body := ask(t, s, http.MethodHead, "/klog.mjs")
 	if res.StatusCode != 200 || body != "" || res.ContentLength != 9 {
@@ -172,7 +172,7 @@ func TestServerTakesGetAndHeadOnly(t *testing.T) {
 
 func TestServerSeesASiteThatWasReplacedWhileItRuns(t *testing.T) {
 	dir := built(t)
-	s := httptest.NewServer(handler(dir))
+	s := httptest.NewServer(handler(dir, finishedPreview()))
 	defer s.Close()
 	publish(t, dir, output.Files{"index.html": []byte("new")})
 	if _, body := ask(t, s, http.MethodGet, "/"); body != "new" {
@@ -235,7 +235,7 @@ func TestServePrintsItsAddressAndStopsWhenTold(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	go func() { done <- Serve(ctx, l, built(t), in) }()
+	go func() { done <- Serve(ctx, l, built(t), finishedPreview(), in) }()
 	lines := bufio.NewReader(out)
 	line, err := lines.ReadString('\n')
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 )
 
 // Pos is a line of a file.
@@ -39,8 +40,18 @@ func (e *Errors) Add(pos Pos, format string, args ...any) {
 	e.list = append(e.list, problem{pos, fmt.Sprintf(format, args...)})
 }
 
-// Merge records the problems of other as well.
-func (e *Errors) Merge(other Errors) { e.list = append(e.list, other.list...) }
+// InParallel works on all items at once, and adds the problems of each to errs.
+func InParallel[T any](items []T, errs *Errors, work func(T, *Errors)) {
+	found := make([]Errors, len(items))
+	var all sync.WaitGroup
+	for i, item := range items {
+		all.Go(func() { work(item, &found[i]) })
+	}
+	all.Wait()
+	for _, some := range found {
+		errs.list = append(errs.list, some.list...)
+	}
+}
 
 // Err returns the problems, one on each line, or nil. They are sorted, and duplicates are dropped
 // because both languages may report the same one.

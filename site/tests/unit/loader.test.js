@@ -123,3 +123,30 @@ test("where scripts have no sums the browser compares, and what it refuses is to
     status = 200;
   }
 });
+
+const stillCompiling = () =>
+  new Response("", { status: 503, headers: { "kaen-log-building": "true" } });
+
+test("a module that is still being compiled is awaited beyond the stall timeout", async (t) => {
+  const responses = [stillCompiling(), stillCompiling(), new Response(program)];
+  t.mock.method(globalThis, "fetch", async (_, { signal }) => {
+    signal.throwIfAborted();
+    return responses.shift();
+  });
+  const progress = [];
+  const onProgress = ({ loaded }) => progress.push(loaded);
+  const module = await loadModule({ url, size: 0 }, { stallMs: 400, onProgress });
+  assert.ok(module instanceof WebAssembly.Module);
+  assert.deepEqual(progress, [0, 0, program.length]);
+});
+
+test("the wait for a module that is being compiled can be stopped", async (t) => {
+  t.mock.method(globalThis, "fetch", async (_, { signal }) => {
+    signal.throwIfAborted();
+    return stillCompiling();
+  });
+  const stop = new AbortController();
+  const onProgress = () => stop.abort(new Error("pressed Stop"));
+  await assert.rejects(loadModule({ url, size: 0 }, { signal: stop.signal, onProgress }),
+    /pressed Stop/);
+});
