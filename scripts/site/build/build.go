@@ -11,7 +11,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"sync"
 
 	"kaenlog/scripts/site/bundle"
 	"kaenlog/scripts/site/interrupt"
@@ -94,24 +93,15 @@ func build(ctx context.Context, root, out string, o options) error {
 	return nil
 }
 
-// assemble builds the site in memory. The modules compile beside the steps that do not need them.
+// assemble builds the site in memory.
 func assemble(ctx context.Context, root string, o options) (*builder, error) {
-	var compiler sync.WaitGroup
-	defer compiler.Wait() // it removes its temporary files
-	compiling, stopCompiler := context.WithCancel(ctx)
-	defer stopCompiler()
-
 	tools, err := toolchain.New(ctx, root)
 	if err != nil {
 		return nil, interrupt.Cause(ctx, err)
 	}
 	b := &builder{options: o, tools: tools, site: filepath.Join(root, "site"), out: output.Files{},
 		inputs: map[string]bool{}, assets: page.Assets{Site: o.at, Installable: true}}
-	fmt.Fprintln(o.stdout, "compiling the engine to WebAssembly")
-	compiled := make(chan error, 1)
-	compiler.Go(func() { compiled <- b.compile(tools.WithContext(compiling)) })
-
-	for _, stage := range b.stages(ctx, func() error { return <-compiled }) {
+	for _, stage := range b.stages(ctx) {
 		if stage.isSkipped {
 			continue
 		}
@@ -135,18 +125,22 @@ type stage struct {
 	isSkipped    bool
 }
 
-// stages lists the steps in their order. None before awaitModules may read a module.
-func (b *builder) stages(ctx context.Context, awaitModules func() error) []stage {
+// stages lists the steps in their order. The preview comes before the compiler, which would compete
+// with it for the cores.
+func (b *builder) stages(ctx context.Context) []stage {
+	const compiling = "compiling the engine to WebAssembly"
 	inMemory := func(step func() error) func() error {
 		return func() error { return interrupt.Do(ctx, step) }
 	}
 	return []stage{
+		// Without a preview, a mistake in the Go code is reported before any other work.
+		{run: b.compile, announcement: compiling, isSkipped: b.preview != nil},
 		{run: inMemory(b.load), announcement: "playing the lessons' scripts"},
 		{run: inMemory(b.check), announcement: "checking exercises, sliders and incidents",
 			isSkipped: b.isLocal},
 		{run: inMemory(b.pageAssets), announcement: "bundling scripts and styles"},
 		{run: inMemory(b.openPreview), announcement: "rendering a preview", isSkipped: b.preview == nil},
-		{run: awaitModules},
+		{run: b.compile, announcement: compiling, isSkipped: b.preview == nil},
 		{run: inMemory(b.compress), announcement: "compressing the engine"},
 		{run: inMemory(b.moduleAssets)},
 		{run: b.copies},

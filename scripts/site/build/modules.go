@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"kaenlog/scripts/site/archive/lzma"
-	"kaenlog/scripts/site/toolchain"
 )
 
 // packedInfix marks the name of a compressed wasm module: klog.lzma.HASH.wasm. The name still ends
@@ -22,7 +21,7 @@ func (m wasmModule) text() string { return base64.StdEncoding.EncodeToString(m.p
 
 // compile builds the wasm modules. That of the chapters comes first, because most pages need no
 // other. The rest compile together, which keeps more cores busy.
-func (b *builder) compile(tools toolchain.Go) error {
+func (b *builder) compile() error {
 	modules := b.modules()
 	for _, group := range []struct {
 		name     string
@@ -31,7 +30,7 @@ func (b *builder) compile(tools toolchain.Go) error {
 		{"the lessons and demos", []string{lessonProgram}},
 		{"the other tools", []string{auditProgram, edgeProgram, inspectorProgram}},
 	} {
-		raw, err := tools.Compile(group.programs...)
+		raw, err := b.tools.Compile(group.programs...)
 		if err != nil {
 			return err
 		}

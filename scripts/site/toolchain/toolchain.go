@@ -32,12 +32,6 @@ func New(ctx context.Context, root string) (Go, error) {
 	return t, err
 }
 
-// WithContext returns the same toolchain, set up to run until ctx ends.
-func (t Go) WithContext(ctx context.Context) Go {
-	t.ctx = ctx
-	return t
-}
-
 // LessGC saves the compiler a fifth of its time, for more memory. It changes no output.
 const LessGC = "GOGC=400"
 
