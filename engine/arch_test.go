@@ -183,8 +183,14 @@ func sources(t *testing.T, endings ...string) map[string][]byte {
 	return files
 }
 
+// parsedFiles caches the result of goFiles. No test of this package runs in parallel.
+var parsedFiles []goFile
+
 func goFiles(t *testing.T) []goFile {
 	t.Helper()
+	if parsedFiles != nil {
+		return parsedFiles
+	}
 	var all []goFile
 	for name, text := range sources(t, ".go") {
 		set := token.NewFileSet()
@@ -199,6 +205,7 @@ func goFiles(t *testing.T) []goFile {
 	if len(all) < 10 {
 		t.Fatalf("only %d Go files: this test looks in the wrong folder", len(all))
 	}
+	parsedFiles = all
 	return all
 }
 

@@ -65,9 +65,11 @@ func TestQuickChoosesTheTestsNearAnEdit(t *testing.T) {
 		"site/tests/browser/a.spec.js": {build: true, specs: []string{"tests/browser/a.spec.js"}},
 		"site/ui/page.js":              wholeSite,
 		"site/content/en/index.md":     wholeSite,
-		"wasm/lesson/main.go":          wholeSite,
-		"site/docs/cli.md":             {untested: []string{"site/docs/cli.md"}},
-		"scripts/bench/main.go":        {untested: []string{"scripts/bench/main.go"}},
+		"site/content/guides/a.json": {build: true, content: true, browser: true,
+			nodeTests: wholeSite.nodeTests},
+		"wasm/lesson/main.go":   wholeSite,
+		"site/docs/cli.md":      {untested: []string{"site/docs/cli.md"}},
+		"scripts/bench/main.go": {untested: []string{"scripts/bench/main.go"}},
 	} {
 		got, err := planQuick([]string{file}, packages, repo)
 		if err != nil || !reflect.DeepEqual(got, want) {
