@@ -20,7 +20,7 @@ var siteLane = []string{"js", "node", "webkit", "edge", "generators", "firefox",
 // fastSiteSetup lists the checks that start the site's lane in the fast tier. The installs mostly
 // wait for the network, and after `make serve` the build compiles little. So the Go tests, which
 // need none of them, can start to compile at once.
-var fastSiteSetup = []string{"tools", "npm", "build"}
+var fastSiteSetup = []string{"tools", "npm", "build", "content"}
 
 func (s *session) isInSiteLane(check string) bool {
 	return slices.Contains(siteLane, check) || s.isFast() && slices.Contains(fastSiteSetup, check)

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 
 	"kaenlog/scripts/site/bundle"
 	"kaenlog/scripts/site/interrupt"
@@ -125,22 +126,19 @@ type stage struct {
 	isSkipped    bool
 }
 
-// stages lists the steps in their order. The preview comes before the compiler, which would compete
-// with it for the cores.
+// stages lists the steps in their order.
 func (b *builder) stages(ctx context.Context) []stage {
-	const compiling = "compiling the engine to WebAssembly"
 	inMemory := func(step func() error) func() error {
 		return func() error { return interrupt.Do(ctx, step) }
 	}
-	return []stage{
-		// Without a preview, a mistake in the Go code is reported before any other work.
-		{run: b.compile, announcement: compiling, isSkipped: b.preview != nil},
+	compile := []stage{{run: b.compile, announcement: "compiling the engine to WebAssembly"}}
+	withoutModules := []stage{
 		{run: inMemory(b.load), announcement: "playing the lessons' scripts"},
 		{run: inMemory(b.check), announcement: "checking exercises, sliders and incidents",
 			isSkipped: b.isLocal},
 		{run: inMemory(b.pageAssets), announcement: "bundling scripts and styles"},
-		{run: inMemory(b.openPreview), announcement: "rendering a preview", isSkipped: b.preview == nil},
-		{run: b.compile, announcement: compiling, isSkipped: b.preview == nil},
+	}
+	withModules := []stage{
 		{run: inMemory(b.compress), announcement: "compressing the engine"},
 		{run: inMemory(b.moduleAssets)},
 		{run: b.copies},
@@ -151,6 +149,12 @@ func (b *builder) stages(ctx context.Context) []stage {
 		{run: inMemory(b.pages)},
 		{run: inMemory(b.offline)},
 	}
+	if b.preview == nil {
+		return slices.Concat(compile, withoutModules, withModules)
+	}
+	// The compiler waits for the preview, because it would compete with it for the cores.
+	preview := []stage{{run: inMemory(b.openPreview), announcement: "rendering a preview"}}
+	return slices.Concat(withoutModules, preview, compile, withModules)
 }
 
 // builder is one build under way: each step adds to out and leaves names for the next.

@@ -1,7 +1,6 @@
 package build
 
 import (
-	"fmt"
 	"maps"
 	"path"
 
@@ -45,7 +44,6 @@ func (b *builder) openPreview() error {
 		b.preview.Expect(previewModule(program))
 	}
 	b.preview.Add(draft.out)
-	fmt.Fprintln(b.stdout, "you can open the course now; the build goes on")
 	b.preview.Open()
 	return nil
 }

@@ -214,7 +214,8 @@ func Serve(
 	}
 	done := make(chan error, 1)
 	go func() { done <- server.Serve(l) }()
-	fmt.Fprintf(stdout, "%s\nEnglish: %[1]sen/\n", addressOf(l.Addr()))
+	fmt.Fprintf(stdout, "%s\nEnglish: %[1]sen/\nyou can open the course now, while it builds\n",
+		addressOf(l.Addr()))
 	select {
 	case err := <-done:
 		return err
