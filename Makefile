@@ -28,7 +28,7 @@ help: ## list the targets
 	@test -e $@ || echo "compiling scripts/$(@F); the first time, Go also compiles its libraries"
 	@CGO_ENABLED=0 GOGC=400 go build $(QUICK_FLAGS) -o .build/ ./scripts/$(@F)
 
-serve: .build/site ## serve the site on 127.0.0.1 while it builds (PORT=8080, or the next free port)
+serve: .build/site ## serve the site on 127.0.0.1 while it builds (PORT=8080, or the next free port; OUT)
 	@exec .build/site serve -port $(PORT) -out $(OUT)
 
 build: .build/site ## build the static site into dist/ (OUT=dist; AT=URL, its public address)
@@ -59,7 +59,7 @@ quick: .build/ci ## run the fast tests that are nearest to the files you have ed
 test: .build/ci ## run the fast tests in Go, Node and Chromium (TEST_TIER=ci or full adds slower ones)
 	@.build/ci
 
-test-all: .build/ci ## run all tests: also other browsers, hosts, installs, crash matrices, mutations
+test-all: .build/ci ## run the full tier: also other browsers, hosts, installs, crash matrices, mutations
 	@.build/ci -all
 
 test-kafka: .build/ci ## compare with a real Kafka (KAFKA_VERSION=4.1.0 or 4.4.0); installs a JDK and Maven
