@@ -113,7 +113,7 @@ func startStreamsRun(t *testing.T, guarantee string) *streamsRun {
 func (r *streamsRun) ownClient(opts ...kgo.Opt) *kgo.Client {
 	const retry = 50 * time.Millisecond
 	return r.client(r.t, append(opts, kgo.ClientID(testClientID), kgo.MetadataMinAge(retry),
-		kgo.RetryBackoffFn(func(int) time.Duration { return retry }), kgo.AlwaysRetryEOF())...)
+		kgo.RetryBackoffFn(func(int) time.Duration { return retry }))...)
 }
 
 func (r *streamsRun) startApp() {
