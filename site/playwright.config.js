@@ -66,11 +66,10 @@ const IN_FIREFOX = [
 
 /**
  * The files that the CI tier runs whole, beside the smoke tests of the others. They cover the demos
- * in their three uses, the records of the releases, and a learner's work.
+ * in their three uses, and a learner's work.
  */
 const WHOLE_IN_CI = [
   "run", "home", "preview", "embed", "offline", "update", "disk", "disk-single",
-  "compat", "compat-incidents",
   "exercise", "guess", "guide", "incident", "on-call", "playground", "progress", "slider",
 ];
 

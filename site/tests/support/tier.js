@@ -1,5 +1,6 @@
 // Reads TEST_TIER, the switch that adds slower tests to a run. See docs/testing.md.
 
+import { basename } from "node:path";
 import { test } from "node:test";
 
 /** Each includes those before it. scripts/testtier has the same list for the Go tests. */
@@ -24,7 +25,8 @@ export const isFull = isExhaustive || tier === "full";
  */
 export function ciTest(name, body) {
   const skip = tier === "fast" && "set TEST_TIER=ci to run this test";
-  return test(`${name} @ci`, { skip }, body);
+  // Node reports this helper as the test's location, so the name has the real file.
+  return test(`${name} (${basename(process.argv[1])}) @ci`, { skip }, body);
 }
 
 /** Declares a Node test of the full tier. */
