@@ -26,7 +26,7 @@ export const isFull = isExhaustive || tier === "full";
 export function ciTest(name, body) {
   const skip = tier === "fast" && "set TEST_TIER=ci to run this test";
   // Node reports this helper as the test's location, so the name has the real file.
-  return test(`${name} (${basename(process.argv[1])}) @ci`, { skip }, body);
+  return test(`${name} (${basename(process.argv[1] ?? "")}) @ci`, { skip }, body);
 }
 
 /** Declares a Node test of the full tier. */
