@@ -51,7 +51,7 @@ type outcome struct {
 
 // runSteps runs the steps, prints how each ended, and returns all failures.
 func runSteps(s *session, steps []step) error {
-	s.times = &testTimes{}
+	s.steps, s.times = steps, &testTimes{}
 	r := &schedule{session: s, steps: steps, begin: time.Now(), ended: map[string]chan struct{}{},
 		outcomes: make([]outcome, len(steps))}
 	lanes := map[bool][]int{}

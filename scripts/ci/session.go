@@ -23,6 +23,7 @@ type session struct {
 	root string
 	out  io.Writer
 
+	steps    []step // the checks of this run
 	tier     testtier.Tier
 	isRest   bool // leave out the tests of the fast tier, which `make test` has run
 	parallel bool // the checks run in two lanes

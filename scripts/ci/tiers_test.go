@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"os"
 	"strings"
 	"testing"
@@ -33,6 +34,27 @@ func TestFlagsAndTheEnvironmentSelectTheTier(t *testing.T) {
 	t.Setenv(testtier.Variable, "all")
 	if _, _, err := (selection{}).resolve(); err == nil {
 		t.Error("an invalid tier was accepted")
+	}
+}
+
+func TestChecksOutsideMakeTestGetTheirToolsInTheFastTier(t *testing.T) {
+	for checks, want := range map[string]bool{
+		fastChecks: true, "npm,build,content": true,
+		"npm,gofmt,js": false, "npm,edge": false, "tools,race": false,
+	} {
+		var steps []step
+		for name := range strings.SplitSeq(checks, ",") {
+			steps = append(steps, step{name: name, run: func(s *session) error {
+				if got := s.needsOnlyFastTools(); got != want {
+					t.Errorf("%s: needsOnlyFastTools() = %t, want %t", checks, got, want)
+				}
+				return nil
+			}})
+		}
+		s := &session{ctx: t.Context(), out: io.Discard, tier: testtier.Fast}
+		if err := runSteps(s, steps); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 

@@ -84,9 +84,17 @@ func (s *session) require(n need) error {
 	return fmt.Errorf("%w: %s", errMissingTool, n.by)
 }
 
+// needsOnlyFastTools reports whether what `make test` installs is enough for this run. The tier
+// alone does not tell, because -only can name any check in any tier.
+func (s *session) needsOnlyFastTools() bool {
+	fast := slices.Concat(strings.Split(fastChecks, ","), fastSiteSetup)
+	needsMore := func(check step) bool { return !slices.Contains(fast, check.name) }
+	return s.isFast() && !slices.ContainsFunc(s.steps, needsMore)
+}
+
 func (s *session) installTools() error {
 	needs := []need{chromium.need("chromium-headless-shell")}
-	if !s.isFast() {
+	if !s.needsOnlyFastTools() {
 		needs = append(needs, compiler, thaiFonts)
 	}
 	if s.isFull() {
@@ -216,7 +224,7 @@ func (s *session) installNpm() error {
 	sum := sha256.Sum256(append(lock, version...))
 	const all = "--include=dev"
 	id, which := hex.EncodeToString(sum[:])+" ", all
-	if s.isFast() {
+	if s.needsOnlyFastTools() {
 		which = "--omit=dev"
 	}
 	stamp := filepath.Join(s.root, "site", filepath.FromSlash(stampName))
