@@ -52,7 +52,7 @@ type outcome struct {
 // runSteps runs the steps, prints how each ended, and returns all failures.
 func runSteps(s *session, steps []step) error {
 	s.steps, s.times = steps, &testTimes{}
-	r := &schedule{session: s, steps: steps, begin: time.Now(), ended: map[string]chan struct{}{},
+	r := &schedule{session: s, begin: time.Now(), ended: map[string]chan struct{}{},
 		outcomes: make([]outcome, len(steps))}
 	lanes := map[bool][]int{}
 	for i, one := range steps {
@@ -80,7 +80,6 @@ func runSteps(s *session, steps []step) error {
 // schedule is the state that the lanes share.
 type schedule struct {
 	session  *session
-	steps    []step
 	begin    time.Time
 	buffered bool // a check's output is printed when it ends, so that two never mix
 	ended    map[string]chan struct{}
@@ -91,9 +90,9 @@ type schedule struct {
 
 // run waits for what step i depends on, runs it and records its outcome.
 func (r *schedule) run(i int) {
-	one := r.steps[i]
+	one := r.session.steps[i]
 	defer close(r.ended[one.name])
-	for _, earlier := range r.steps[:i] {
+	for _, earlier := range r.session.steps[:i] {
 		if slices.Contains(dependents[earlier.name], one.name) {
 			<-r.ended[earlier.name]
 		}
@@ -129,12 +128,13 @@ func (r *schedule) run(i int) {
 func (r *schedule) start(i int) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	one := r.steps[i]
+	one := r.session.steps[i]
 	if err := r.session.obstacle(one, r.outcomes); err != nil {
 		r.outcomes[i] = outcome{step: one, state: notRun, err: err}
 		return false
 	}
-	fmt.Fprintf(r.session.out, "\n== %s: %s (%d of %d) ==\n", one.name, one.what, i+1, len(r.steps))
+	fmt.Fprintf(r.session.out, "\n== %s: %s (%d of %d) ==\n", one.name, one.what, i+1,
+		len(r.session.steps))
 	return true
 }
 
