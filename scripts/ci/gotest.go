@@ -13,7 +13,7 @@ import (
 // ciTests matches the names of the Go tests that the fast tier leaves to the CI tier.
 const ciTests = "_CI$"
 
-// goTest runs go test with the flags of the session's tier, and collects the tests' times. Later
+// goTest runs go test with the flags of the session's tier, and collects the tests' results. Later
 // flags in args override those of the tier.
 func (s *session) goTest(env []string, args ...string) error {
 	// Beside the browsers, a package may get a quarter of a core, so the timeout is generous.
@@ -31,7 +31,7 @@ func (s *session) goTest(env []string, args ...string) error {
 	args = slices.Concat(flags, args)
 	fmt.Fprintf(s.out, "$ go test %s\n", strings.Join(args, " "))
 	cmd := s.cmd(command{env: env, args: append([]string{"go", "test", "-json"}, args...)})
-	report := newGoReport(s.out, s.check, s.times)
+	report := newGoReport(s.out, s.check, s.results)
 	cmd.Stdout, cmd.Stderr = report, report
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("go test: %w", err)
@@ -46,19 +46,19 @@ type goEvent struct {
 }
 
 // goReport reads the output of `go test -json`. It prints a line for each package that passes and
-// the output of each package that fails, and records the time of each top-level test.
+// the output of each package that fails, and records the result of each top-level test.
 type goReport struct {
-	out   io.Writer
-	check string
-	times *testTimes
+	out     io.Writer
+	check   string
+	results *testResults
 
 	unread   []byte              // the start of a line
 	output   map[string][]string // by package
 	subtests map[string]float64  // by top-level test: the seconds of its direct subtests
 }
 
-func newGoReport(out io.Writer, check string, times *testTimes) *goReport {
-	return &goReport{out: out, check: check, times: times, output: map[string][]string{},
+func newGoReport(out io.Writer, check string, results *testResults) *goReport {
+	return &goReport{out: out, check: check, results: results, output: map[string][]string{},
 		subtests: map[string]float64{}}
 }
 
@@ -117,7 +117,8 @@ func (r *goReport) endTest(e goEvent) {
 	switch len(path) {
 	case 1:
 		// The time that go test reports for a test leaves out its parallel subtests.
-		r.times.add(testTime{r.check, name, max(e.Elapsed, r.subtests[name])})
+		r.results.add(testResult{Check: r.check, Name: name, Failed: e.Action == "fail",
+			Seconds: max(e.Elapsed, r.subtests[name])})
 	case 2:
 		r.subtests[name] += e.Elapsed
 	}

@@ -25,7 +25,7 @@ func moduleWithTests(t *testing.T, source string) (*session, *bytes.Buffer) {
 		}
 	}
 	out := &bytes.Buffer{}
-	return &session{ctx: t.Context(), root: root, out: out, times: &testTimes{}}, out
+	return &session{ctx: t.Context(), root: root, out: out, results: &testResults{}}, out
 }
 
 func TestGoTestsGetTheTierAndTheRestRepeatsNone_CI(t *testing.T) {
@@ -39,13 +39,13 @@ func TestGoTestsGetTheTierAndTheRestRepeatsNone_CI(t *testing.T) {
 		true:  {"sample TestSweep_CI"},
 	} {
 		s.isRest = isRest
-		s.times = &testTimes{}
+		s.results = &testResults{}
 		if err := s.goTest(nil, "."); err != nil {
 			t.Fatalf("%v:\n%s", err, out)
 		}
 		var ran []string
-		for _, one := range s.times.all {
-			ran = append(ran, one.name)
+		for _, one := range s.results.all {
+			ran = append(ran, one.Name)
 		}
 		if !slices.Equal(ran, want) {
 			t.Errorf("with isRest %t: ran %q, want %q", isRest, ran, want)
@@ -75,8 +75,8 @@ func TestTheCauseOfAFailedGoTestIsPrinted_CI(t *testing.T) {
 }
 
 func TestATestsTimeIncludesItsParallelSubtests(t *testing.T) {
-	times := &testTimes{}
-	report := newGoReport(&bytes.Buffer{}, "go", times)
+	results := &testResults{}
+	report := newGoReport(&bytes.Buffer{}, "go", results)
 	events := `{"Action":"pass","Package":"kaenlog/p","Test":"TestA/one/deeper","Elapsed":2}
 		{"Action":"pass","Package":"kaenlog/p","Test":"TestA/one","Elapsed":2}
 		{"Action":"pass","Package":"kaenlog/p","Test":"TestA/two","Elapsed":3}
@@ -84,15 +84,17 @@ func TestATestsTimeIncludesItsParallelSubtests(t *testing.T) {
 	for piece := range slices.Chunk([]byte(events), 7) {
 		fmt.Fprintf(report, "%s", piece)
 	}
-	if want := []testTime{{"go", "p TestA", 5}}; !slices.Equal(times.all, want) {
-		t.Errorf("got %v, want %v", times.all, want)
+	want := []testResult{{Check: "go", Name: "p TestA", Seconds: 5}}
+	if !slices.Equal(results.all, want) {
+		t.Errorf("got %v, want %v", results.all, want)
 	}
 }
 
 func TestTheTenSlowestTestsOfAllChecksComeBeforeTheSummary(t *testing.T) {
 	reporting := func(name, seconds string) step {
-		script := "for s in " + seconds + `; do echo "$s test $s" >> "$TEST_TIMES"; done`
-		return step{name, "", func(s *session) error { return s.showTimed(program("sh", "-c", script)) }}
+		script := "for s in " + seconds + `; do
+			printf '{"name":"test %s","seconds":%s}\n' $s $s >> "$TEST_RESULTS"; done`
+		return step{name, "", func(s *session) error { return s.showTests(program("sh", "-c", script)) }}
 	}
 	var out bytes.Buffer
 	err := runSteps(&session{ctx: t.Context(), out: &out},
@@ -104,6 +106,27 @@ func TestTheTenSlowestTestsOfAllChecksComeBeforeTheSummary(t *testing.T) {
 	}
 	if err != nil || !strings.Contains(out.String(), want+"\n== summary ==\n") ||
 		!strings.HasSuffix(out.String(), "\n2 passed, 0 failed, 0 skipped\n") {
+		t.Errorf("error %v, want%sin:\n%s", err, want, &out)
+	}
+}
+
+func TestFailedTestsComeRightBeforeTheSummary(t *testing.T) {
+	goTests := func(s *session) error {
+		_, err := fmt.Fprintln(newGoReport(s.out, s.check, s.results),
+			`{"Action":"fail","Package":"kaenlog/p","Test":"TestA"}`)
+		return err
+	}
+	browserTests := func(s *session) error {
+		return s.showTests(program("sh", "-c", `printf '%s\n' "$@" > "$TEST_RESULTS"; exit 1`, "sh",
+			`{"name":"a.spec.js passes"}`,
+			`{"name":"a.spec.js saves","failed":true,"reason":"1\n\n2\n3\n4\n5\n6\n7"}`))
+	}
+	var out bytes.Buffer
+	err := runSteps(&session{ctx: t.Context(), out: &out},
+		[]step{{"go", "", goTests}, {"browser", "", browserTests}})
+	want := "\n== failed tests: 2 ==\ngo       p TestA\nbrowser  a.spec.js saves\n" +
+		"    1\n    2\n    3\n    4\n    5\n    6\n\n== summary ==\n"
+	if err == nil || !strings.Contains(out.String(), want) {
 		t.Errorf("error %v, want%sin:\n%s", err, want, &out)
 	}
 }

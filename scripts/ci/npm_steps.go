@@ -88,12 +88,12 @@ func (s *session) npmRun(script string, env []string, used ...browser) error {
 		}
 		env = append(env, b.env+"="+path)
 	}
-	return s.showTimed(command{dir: "site", env: env, args: strings.Fields("npm run " + script)})
+	return s.showTests(command{dir: "site", env: env, args: strings.Fields("npm run " + script)})
 }
 
-// showTimed runs c, and collects the test times that the reporters in site/tests/reporters record.
-func (s *session) showTimed(c command) error {
-	report, err := os.CreateTemp("", "kaenlog-times-")
+// showTests runs c, and collects the results that the reporters in site/tests/reporters record.
+func (s *session) showTests(c command) error {
+	report, err := os.CreateTemp("", "kaenlog-results-")
 	if err != nil {
 		return err
 	}
@@ -101,9 +101,9 @@ func (s *session) showTimed(c command) error {
 	if err := report.Close(); err != nil {
 		return err
 	}
-	c.env = append(c.env, "TEST_TIMES="+report.Name())
+	c.env = append(c.env, "TEST_RESULTS="+report.Name())
 	testErr := s.show(c)
-	return errors.Join(testErr, s.times.addReport(s.check, report.Name()))
+	return errors.Join(testErr, s.results.addReport(s.check, report.Name()))
 }
 
 // needNpm says what to run first where -only left out the step that installs node_modules.

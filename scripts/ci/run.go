@@ -51,7 +51,7 @@ type outcome struct {
 
 // runSteps runs the steps, prints how each ended, and returns all failures.
 func runSteps(s *session, steps []step) error {
-	s.steps, s.times = steps, &testTimes{}
+	s.steps, s.results = steps, &testResults{}
 	r := &schedule{session: s, begin: time.Now(), ended: map[string]chan struct{}{},
 		outcomes: make([]outcome, len(steps))}
 	lanes := map[bool][]int{}
@@ -73,7 +73,8 @@ func runSteps(s *session, steps []step) error {
 		})
 	}
 	running.Wait()
-	s.times.printSlowest(s.out)
+	s.results.printSlowest(s.out)
+	s.results.printFailures(s.out)
 	return errors.Join(summarize(s.out, r.outcomes, time.Since(r.begin)), context.Cause(s.ctx))
 }
 

@@ -29,8 +29,8 @@ type session struct {
 	parallel bool // the checks run in two lanes
 	strict   bool // a missing tool fails its check
 
-	check string     // the name of the check that is running
-	times *testTimes // of all checks
+	check   string       // the name of the check that is running
+	results *testResults // of all checks
 }
 
 func (s *session) isFast() bool       { return s.tier == testtier.Fast }

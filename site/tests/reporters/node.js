@@ -1,8 +1,8 @@
-// A reporter for Node's test runner that records the time of each top-level test.
+// A reporter for Node's test runner that records the result of each top-level test.
 
 import { Transform } from "node:stream";
 
-import { recordTime } from "./times.js";
+import { recordResult } from "./results.js";
 
 export default new Transform({
   writableObjectMode: true,
@@ -10,7 +10,8 @@ export default new Transform({
   transform({ type, data }, _encoding, done) {
     const hasEnded = type === "test:pass" || type === "test:fail";
     if (hasEnded && data.nesting === 0 && !data.skip) {
-      recordTime(data.file ?? "", data.name, data.details.duration_ms);
+      const failure = type === "test:fail" ? data.details.error.message : null;
+      recordResult(data.file ?? "", data.name, data.details.duration_ms, failure);
     }
     done();
   },
