@@ -6,14 +6,15 @@ import { author, test } from "../support/fixture.js";
 import { examples } from "../support/scenarios.js";
 
 test("every example scenario prints its golden output @smoke", async ({ page, site }) => {
-  const cases = examples.map((example) => ({ ...example, golden: [...example.golden].join() }));
-  await page.goto(author(site, `
-    const klog = await loadKlog();
-    let same = 0;
-    for (const { script, lang, golden } of ${JSON.stringify(cases)}) {
-      const { ok, bytes } = await klog.play(script, { lang });
-      if (ok && bytes.join() === golden) same++;
-    }
-    say(klog.rung, same);`));
-  await expect(page.getByRole("status")).toHaveText(`url ${examples.length}`);
+  test.slow();
+  await page.goto(author(site, "window.klog = await loadKlog(); say(window.klog.rung);"));
+  await expect(page.getByRole("status")).toHaveText("url");
+  expect(examples).not.toHaveLength(0);
+  for (const { file, script, lang, golden } of examples) {
+    const result = await page.evaluate(async (example) => {
+      const { ok, bytes } = await window.klog.play(example.script, { lang: example.lang });
+      return { ok, bytes: bytes.join() };
+    }, { script, lang });
+    expect(result, `${file} in ${lang}`).toEqual({ ok: true, bytes: golden.join() });
+  }
 });
