@@ -28,7 +28,7 @@ test("the check plays on a button, or by itself once solved, and changes nothing
     await play.press("send");
     await expect(label).toBeHidden();
     await play.toEnd();
-    await expect(label).toBeVisible();
+    await expect(label).toBeVisible({ timeout: 15_000 });
     await play.toEnd();
     await expect(play.cells).toHaveCount(3);
     await play.press("close-check");

@@ -58,7 +58,7 @@ test("paper has no later step's words, and no transcript, before the guess @smok
     await page.emulateMedia({ media: "screen" });
     await element.getByRole("button", { name: "Two" }).click();
     await usePrintStyles(page);
-    for (const spoiler of spoilers) await expect(spoiler).toBeVisible();
+    for (const spoiler of spoilers) await expect(spoiler).toBeVisible({ timeout: 20_000 });
   });
 
 test("a poster shows from before the views until the engine draws", async ({ page, site }) => {

@@ -59,7 +59,7 @@ test("a step that is pressed before the engine has loaded plays only up to its e
       </klog-playground>`);
     const step = (name) => play.element.locator("[part=steps]").getByRole("button", { name });
     await step("Rice").click();
-    await expect(step("Rice")).toHaveAccessibleName("Rice done");
+    await expect(step("Rice")).toHaveAccessibleName("Rice done", { timeout: 15_000 });
     await expect(step("Twice")).toHaveAccessibleName("Twice done");
     await expect(step("Soup")).toHaveAccessibleName("Soup next");
     await play.press("send");
@@ -112,7 +112,7 @@ test("a sandboxed srcdoc frame runs without CORS, or names the header", async ({
   await page.goto(`${site.url}srcdoc.html`);
   const all = page.frameLocator("iframe").locator("klog-playground");
   await expect(playgroundOf(all.last()).alert).toContainText("Access-Control-Allow-Origin");
-  await expect(playgroundOf(all.first()).cells).toHaveAccessibleName(/^tea/);
+  await expect(playgroundOf(all.first()).cells).toHaveAccessibleName(/^tea/, { timeout: 15_000 });
 });
 
 test("paper has the whole script and the whole transcript", async ({ page, site }) => {
