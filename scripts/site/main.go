@@ -52,6 +52,9 @@ options:
   -events     list all of a step's events
   -host HOST  address to listen on (default 127.0.0.1)
   -port PORT  first port to try; 0 picks any free port (default 8080)
+
+environment:
+  DIRECT_JUMPS=off  leave the wasm code as Go's linker wrote it, which is slower
 `
 
 // errUsage marks wrong words on the command line; what was wrong has been printed.

@@ -1,9 +1,7 @@
 package toolchain
 
 import (
-	"bytes"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"slices"
 )
@@ -16,10 +14,6 @@ import (
 
 // gapMax is how many zeros between two segments are written out to make them one.
 const gapMax = 256
-
-const dataSection = 11 // WebAssembly core specification, 5.5.14
-
-var errWasm = errors.New("not a wasm module from Go's linker")
 
 // segment is a run of bytes that is copied to memory at start.
 type segment struct {
@@ -39,27 +33,10 @@ const maxMemory = 1 << 28
 // Errors: anything but a module whose data segments are active, at constant offsets, and do
 // not overlap.
 func packData(wasm []byte) ([]byte, error) {
-	const header = 8
-	if len(wasm) < header || string(wasm[:4]) != "\x00asm" {
-		return nil, errWasm
-	}
-	out := bytes.NewBuffer(append([]byte(nil), wasm[:header]...))
-	r := wasmReader{b: wasm[header:]}
-	for len(r.b) > 0 && r.err == nil {
-		id := r.byte()
-		body := r.take(int64(r.uleb()))
-		if id == dataSection && r.err == nil {
-			memory, err := readMemory(body)
-			if err != nil {
-				return nil, err
-			}
-			body = appendSegments(nil, cutMemory(memory))
-		}
-		out.WriteByte(id)
-		out.Write(binary.AppendUvarint(nil, uint64(len(body))))
-		out.Write(body)
-	}
-	return out.Bytes(), r.err
+	return rewriteSection(wasm, dataSection, func(body []byte) ([]byte, error) {
+		memory, err := readMemory(body)
+		return appendSegments(nil, cutMemory(memory)), err
+	})
 }
 
 // readMemory gives the memory that a data section fills, from its first byte to the last that
@@ -148,63 +125,5 @@ func appendSleb(dst []byte, n int64) []byte {
 			return append(dst, b)
 		}
 		dst = append(dst, b|0x80)
-	}
-}
-
-// wasmReader takes what it is asked for from the front of b; after the first error it gives
-// zeros.
-type wasmReader struct {
-	b   []byte
-	err error
-}
-
-func (r *wasmReader) take(n int64) []byte {
-	if r.err != nil || n > int64(len(r.b)) {
-		r.fail()
-		return nil
-	}
-	part := r.b[:n]
-	r.b = r.b[n:]
-	return part
-}
-
-func (r *wasmReader) byte() byte {
-	if part := r.take(1); part != nil {
-		return part[0]
-	}
-	return 0
-}
-
-func (r *wasmReader) uleb() uint32 {
-	n, size := binary.Uvarint(r.b)
-	if size <= 0 || n > 1<<32-1 {
-		r.fail()
-		return 0
-	}
-	r.b = r.b[size:]
-	return uint32(n)
-}
-
-// sleb reads a signed LEB128 of at most 32 bits.
-func (r *wasmReader) sleb() int64 {
-	var n int64
-	for shift := 0; shift < 35; shift += 7 {
-		b := r.byte()
-		n |= int64(b&0x7f) << shift
-		if b&0x80 == 0 {
-			if b&0x40 != 0 {
-				n -= 1 << (shift + 7)
-			}
-			return n
-		}
-	}
-	r.fail()
-	return 0
-}
-
-func (r *wasmReader) fail() {
-	r.b = nil
-	if r.err == nil {
-		r.err = fmt.Errorf("%w: unexpected end of file", errWasm)
 	}
 }

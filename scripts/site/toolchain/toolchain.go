@@ -22,11 +22,17 @@ type Go struct {
 	Root    string          // the module's folder, where go runs
 	GOROOT  string
 	GOCACHE string
+
+	NoDirectJumps bool // set by DIRECT_JUMPS=off: Compile leaves the code as the linker wrote it
 }
 
 // New returns the go command on PATH, set up to run in root until ctx ends.
 func New(ctx context.Context, root string) (Go, error) {
-	t := Go{ctx: ctx, Root: root}
+	jumps := os.Getenv("DIRECT_JUMPS")
+	if jumps != "" && jumps != "on" && jumps != "off" {
+		return Go{}, fmt.Errorf("invalid DIRECT_JUMPS=%s: use on or off", jumps)
+	}
+	t := Go{ctx: ctx, Root: root, NoDirectJumps: jumps == "off"}
 	out, err := t.Run(nil, "env", "GOROOT", "GOCACHE")
 	t.GOROOT, t.GOCACHE, _ = strings.Cut(strings.TrimSpace(string(out)), "\n")
 	return t, err
@@ -76,9 +82,18 @@ var WasmFlags = []string{"-gcflags=all=-l", "-gcflags=runtime=", "-gcflags=inter
 func (t Go) Compile(pkgs ...string) ([][]byte, error) {
 	modules, err := t.Binaries(WasmEnv, pkgs, WasmFlags...)
 	for i := 0; err == nil && i < len(modules); i++ {
-		modules[i], err = packData(modules[i])
+		modules[i], err = t.afterLinking(modules[i])
 	}
 	return modules, err
+}
+
+// afterLinking makes a module faster, and its download smaller.
+func (t Go) afterLinking(module []byte) ([]byte, error) {
+	module, err := packData(module)
+	if err != nil || t.NoDirectJumps {
+		return module, err
+	}
+	return directJumps(module)
 }
 
 // Binaries builds pkgs for the target in env, without symbols, paths, VCS stamp or build id.
