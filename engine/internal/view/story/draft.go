@@ -63,7 +63,7 @@ func (d *draft) drop(count int) {
 // merge combines those of the first count changes that are about the same row, and returns the
 // results. It works in place, so the caller must drop those changes afterwards.
 func (d *draft) merge(count int) (merged []*rowChange) {
-	latest := map[row]*rowChange{}
+	latest := make(map[row]*rowChange, count/2)
 	for i := range count {
 		c := &d.changes[i]
 		earlier := latest[c.row]

@@ -186,12 +186,9 @@ func rateOf(rate int64) any {
 	return jsonenc.Raw(syntax.RateText(rate))
 }
 
-// paceOf returns the fields that a member has only in Kafka mode.
-func (gr *gaugeRows) paceOf(m *member) []any {
+// lagTrend is about the partitions that a member owns.
+func (gr *gaugeRows) lagTrend(m *member) model.Trend {
 	own := slices.DeleteFunc(m.Placed(),
 		func(p *model.Partition) bool { return m.standing(p) != owned })
-	return []any{
-		"rate", rateOf(m.Settings.Rate),
-		"trend", string(gr.backlogs.LagTrend(m.Group, own)),
-	}
+	return gr.backlogs.LagTrend(m.Group, own)
 }

@@ -5,104 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/view/model"
 )
 
-// consumerGroup is a row of the table groups.
-type consumerGroup struct {
-	*model.Group
-	members []*actor       // the consumers whose latest run is a member of this group
-	topics  []*model.Topic // the topics that members have read
-	joins   []*model.Run   // the members that wait for the next generation
-
-	readers map[*partition]*actor // who took each partition last
-
-	showsProtocol bool // its row has that field, since it has used the consumer protocol
-}
-
-// listed returns the runs that the coordinator counts as members.
-func (g *consumerGroup) listed() (runs []*model.Run) {
-	for _, l := range g.Listed {
-		runs = append(runs, l.Member)
-	}
-	return runs
-}
-
-// usesConsumerProtocol goes by the first member while the coordinator does not know the group.
-func (g *consumerGroup) usesConsumerProtocol() bool {
-	if g.State == group.Dead && len(g.members) > 0 {
-		return g.members[0].member.Settings.UsesConsumerProtocol
-	}
-	return g.UsesConsumerProtocol
-}
-
-// member is a row of the table members.
-type member struct {
-	*model.Run // its latest run
-	group      *consumerGroup
-	hasAsked   bool     // it has begun to join at least once
-	isJoining  bool     // it has begun to join, and has neither got its share nor been dropped
-	incoming   []string // its share of the leader's plan, until it takes it
-	taking     *taking
-}
-
-// position is a group's place in a partition.
-type position struct {
-	group     string
-	partition *partition
-}
-
-func (at position) commitRow() row { return row{"commits", at.group + "/" + at.partition.id} }
-
-func (m *member) isListed() bool { return m.group.Lists(m.Run) }
-
-func (m *member) status() string {
-	switch {
-	case m.Ended():
-		return "out"
-	case m.isJoining:
-		return "waiting"
-	case !m.hasAsked:
-		return "new"
-	case !m.isListed() || m.State == event.Unjoined:
-		return "out"
-	case len(m.Owned) == 0 && m.Incoming() != nil:
-		return "waiting"
-	case len(m.Owned) == 0:
-		return "idle"
-	}
-	return "active"
-}
-
-// The standings of an assignment.
-const (
-	owned  = "owned"
-	moving = "moving" // it is meant for the member, which has not taken it yet
-	stale  = "stale"  // the member believes that it owns it, and the group does not
-)
-
-// standing returns "" if the member has nothing to do with the partition.
-func (m *member) standing(p *model.Partition) string {
-	owner := m.group.Owners[p.Name]
-	switch {
-	case m.Ended():
-	case m.Owns(p) && m.isListed() && (owner == nil || owner == m.Run):
-		return owned
-	case m.Owns(p):
-		return stale
-	case slices.Contains(m.incoming, p.Name), slices.Contains(m.Incoming(), p.Name):
-		return moving
-	}
-	return ""
-}
-
-func assignment(a *actor, p *partition) row { return row{"assignments", a.id + "/" + p.id} }
-
 // groupRows keeps the tables groups, members, lags and commits, and the members' assignments. One
 // event can change many of those rows: a commit changes three lags, and an eviction makes
 // assignments stale. So show derives them all from the model, and writes those that differ.
+// That happens at every new offset, so it compares plain values before it builds a row's fields.
 type groupRows struct {
 	model      *model.Model
 	tables     *tables
@@ -111,17 +21,16 @@ type groupRows struct {
 
 	all []*consumerGroup
 
-	// moreMemberFields returns further fields of a member's row. The mode may replace it.
-	moreMemberFields func(*member) []any
+	// lagTrend is set in Kafka mode, where a member's row also has its rate and that trend.
+	lagTrend func(*member) model.Trend
 }
 
 func newGroupRows(c *common) *groupRows {
 	return &groupRows{
-		model:            c.model,
-		tables:           c.tables,
-		actors:           c.actors,
-		partitions:       c.partitions,
-		moreMemberFields: func(*member) []any { return nil },
+		model:      c.model,
+		tables:     c.tables,
+		actors:     c.actors,
+		partitions: c.partitions,
 	}
 }
 
@@ -138,13 +47,17 @@ func (gr *groupRows) named(name string) *consumerGroup {
 func (gr *groupRows) enrol(a *actor, run *model.Run) *consumerGroup {
 	g := gr.named(run.Group.Name)
 	if g == nil {
-		g = &consumerGroup{Group: run.Group, readers: map[*partition]*actor{}}
+		g = &consumerGroup{
+			Group:     run.Group,
+			readers:   map[*partition]*actor{},
+			shownLags: map[*model.Partition]int64{},
+		}
 		gr.all = append(gr.all, g)
 	}
 	if !slices.Contains(g.topics, run.Topics[0]) {
 		g.topics = append(g.topics, run.Topics[0])
 	}
-	a.member = &member{Run: run, group: g}
+	a.member = &member{Run: run, group: g, shownAssignments: map[*model.Partition]assignmentValues{}}
 	g.members = append(g.members, a)
 	return g
 }
@@ -169,98 +82,154 @@ func (gr *groupRows) show(e *entry) {
 	}
 	for _, g := range gr.all {
 		gr.showGroup(e, g)
+		for _, a := range g.members {
+			gr.showMember(e, a)
+		}
 	}
 }
 
+// showLags returns the group's total lag.
+func (gr *groupRows) showLags(e *entry, g *consumerGroup) (total int64) {
+	for _, topic := range g.topics {
+		for _, p := range topic.Partitions {
+			lag := g.Lag(p)
+			total += lag
+			if shown, ok := g.shownLags[p]; ok && lag == shown {
+				continue
+			}
+			g.shownLags[p] = lag
+			gr.tables.show(e, row{"lags", g.Name + "/" + p.Name},
+				"group", g.Name,
+				"partition", p.Name,
+				"lag", lag)
+		}
+	}
+	return total
+}
+
 func (gr *groupRows) showGroup(e *entry, g *consumerGroup) {
-	var lag int64
-	for _, p := range model.PartitionsOf(g.topics) {
-		lag += g.Lag(p)
-		gr.tables.show(e, row{"lags", g.Name + "/" + p.Name},
-			"group", g.Name,
-			"partition", p.Name,
-			"lag", g.Lag(p))
+	now := gr.valuesOf(g)
+	now.lag = gr.showLags(e, g)
+	listed := g.listed()
+	if now == g.shown && slices.Equal(listed, g.shownListed) {
+		return
 	}
-	state := g.State
-	if state == group.Dead { // nobody has joined it yet
-		state = group.Empty
-	}
+	g.shown, g.shownListed = now, listed
+
 	var leader any
-	assignor := gr.model.Settings.Consumers.Assignor
 	if g.Leader != nil {
 		leader = gr.actors.consumer(g.Leader.Name).id
-		assignor = g.Leader.Settings.Assignor
 	}
-	preferred, _, isList := strings.Cut(assignor, ",")
-	if isList {
-		assignor = cmp.Or(g.Assignor, preferred)
+	var members []string
+	for _, run := range listed {
+		members = append(members, gr.actors.consumer(run.Name).id)
 	}
-	protocol := "classic"
-	if g.usesConsumerProtocol() {
-		protocol = "consumer"
-		assignor = cmp.Or(g.Assignor, group.UniformAssignor)
-		g.showsProtocol = true
-	}
-	var listed []string
-	for _, l := range g.Listed {
-		listed = append(listed, gr.actors.consumer(l.Member.Name).id)
-	}
-	slices.Sort(listed)
+	slices.Sort(members)
 	fields := []any{
-		"state", string(state),
-		"generation", int64(g.Generation),
-		"assignor", assignor,
+		"state", string(now.state),
+		"generation", now.generation,
+		"assignor", now.assignor,
 		"leader", leader,
-		"members", slices.Compact(listed),
-		"lag", lag,
+		"members", slices.Compact(members),
+		"lag", now.lag,
 	}
+	g.showsProtocol = g.showsProtocol || g.usesConsumerProtocol()
 	if g.showsProtocol {
-		fields = append(fields, "protocol", protocol)
+		fields = append(fields, "protocol", now.protocol)
 	}
 	gr.tables.show(e, row{"groups", g.Name}, fields...)
-	for _, a := range g.members {
-		gr.showMember(e, a)
+}
+
+// valuesOf leaves out the lag.
+func (gr *groupRows) valuesOf(g *consumerGroup) groupValues {
+	v := groupValues{
+		state:      g.State,
+		generation: int64(g.Generation),
+		leader:     g.Leader,
+		assignor:   gr.model.Settings.Consumers.Assignor,
+		protocol:   "classic",
 	}
+	if v.state == group.Dead { // nobody has joined it yet
+		v.state = group.Empty
+	}
+	if g.Leader != nil {
+		v.assignor = g.Leader.Settings.Assignor
+	}
+	if preferred, _, isList := strings.Cut(v.assignor, ","); isList {
+		v.assignor = cmp.Or(g.Assignor, preferred)
+	}
+	if g.usesConsumerProtocol() {
+		v.protocol = "consumer"
+		v.assignor = cmp.Or(g.Assignor, group.UniformAssignor)
+	}
+	return v
 }
 
 func (gr *groupRows) showMember(e *entry, a *actor) {
 	m := a.member
-	lag := int64(0)
-	for _, each := range m.Topics[0].Partitions {
-		p := gr.partitions.named(each.Name)
-		standing := m.standing(each)
-		if standing == "" {
-			gr.tables.hide(e, assignment(a, p))
-			continue
-		}
-		var position any
-		if offset, ok := m.Positions[each]; ok && standing != moving {
-			position = offset
-		}
-		gr.tables.show(e, assignment(a, p),
-			"actor", a.id,
-			"partition", p.id,
-			"group", m.Group.Name,
-			"position", position,
-			"standing", standing)
-		if standing == owned {
-			lag += m.group.Lag(each)
+	now := memberValues{status: m.status(), isFrozen: m.Frozen, generation: -1}
+	for _, p := range m.Topics[0].Partitions {
+		if gr.showAssignment(e, a, p) == owned {
+			now.lag += m.group.Lag(p)
 		}
 	}
+	if !m.Ended() {
+		now.generation = int64(m.Generation)
+	}
+	if gr.lagTrend != nil {
+		now.rate, now.trend = m.Settings.Rate, gr.lagTrend(m)
+	}
+	if now == m.shown {
+		return
+	}
+	m.shown = now
+
 	var generation any
-	if m.Generation >= 0 && !m.Ended() {
-		generation = int64(m.Generation)
+	if now.generation >= 0 {
+		generation = now.generation
 	}
 	fields := []any{
 		"actor", a.id,
 		"group", m.Group.Name,
-		"status", m.status(),
-		"frozen", m.Frozen,
+		"status", now.status,
+		"frozen", now.isFrozen,
 		"generation", generation,
-		"lag", lag,
+		"lag", now.lag,
 	}
-	fields = append(fields, gr.moreMemberFields(m)...)
+	if gr.lagTrend != nil {
+		fields = append(fields, "rate", rateOf(now.rate), "trend", string(now.trend))
+	}
 	gr.tables.show(e, row{"members", a.id}, fields...)
+}
+
+// showAssignment returns a member's standing in a partition.
+func (gr *groupRows) showAssignment(e *entry, a *actor, in *model.Partition) string {
+	m := a.member
+	now := assignmentValues{standing: m.standing(in)}
+	if now.standing == owned || now.standing == stale {
+		now.position, now.hasPosition = m.Positions[in]
+	}
+	if now == m.shownAssignments[in] {
+		return now.standing
+	}
+	m.shownAssignments[in] = now
+
+	p := gr.partitions.named(in.Name)
+	if now.standing == "" {
+		gr.tables.hide(e, assignment(a, p))
+		return ""
+	}
+	var position any
+	if now.hasPosition {
+		position = now.position
+	}
+	gr.tables.show(e, assignment(a, p),
+		"actor", a.id,
+		"partition", p.id,
+		"group", m.Group.Name,
+		"position", position,
+		"standing", now.standing)
+	return now.standing
 }
 
 func (gr *groupRows) showCommit(e *entry, at position, offset int64) {

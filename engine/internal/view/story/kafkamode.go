@@ -88,7 +88,7 @@ func newKafkaMode(c *common, hasEvidence bool) *kafkaMode {
 	c.logs.fallback = func() *entry { return traffic.draft.entry }
 	c.records.onReview = m.senders.showJourney
 	c.records.unacknowledgedLoss = goneWithoutAck
-	c.groups.moreMemberFields = m.gauges.paceOf
+	c.groups.lagTrend = m.gauges.lagTrend
 	return m
 }
 

@@ -85,6 +85,9 @@ func (l *log) copiesIn(first, end int64, limit int) (all []*recordCopy) {
 
 // copiesBetween returns the copies that a bound has passed, in either direction.
 func (l *log) copiesBetween(x, y int64) []*recordCopy {
+	if x == y {
+		return nil
+	}
 	return l.copiesIn(min(x, y), max(x, y), math.MaxInt)
 }
 

@@ -57,6 +57,9 @@ func (rr *readRows) forgetPositions(e *entry, a *actor) {
 	for _, p := range rr.model.Partitions {
 		rr.tables.hide(e, assignment(a, rr.partitions.named(p.Name)))
 	}
+	if a.member != nil {
+		clear(a.member.shownAssignments)
+	}
 }
 
 // forgetPolled drops the records that a consumer has polled and not processed.
