@@ -137,9 +137,11 @@ func (p *Partition) Survivors() (map[*Batch]int, error) {
 		if err := l.Err(); err != nil {
 			return nil, err
 		}
-		for b, count := range l.survivors() {
-			most[b] = max(most[b], count)
+		copies := l.survivors()
+		for b, count := range most {
+			copies[b] = max(copies[b], count)
 		}
+		most = copies
 	}
 	return most, nil
 }
@@ -155,7 +157,8 @@ func (l *Log) Err() error {
 // survivors counts the appends that the log has, or that its retention or compaction has removed.
 // The others are lost: the log ends before them, or has reused their offsets.
 func (l *Log) survivors() map[*Batch]int {
-	log, copies := l.Live(), map[*Batch]int{}
+	log := l.Live()
+	copies := make(map[*Batch]int, len(log))
 	if l.model.Settings.KafkaMode { // two leaders may append at once, so that order says nothing
 		for _, b := range l.history() {
 			copies[b.Batch]++
