@@ -28,7 +28,7 @@ func (s *Session) commandsJSON() (all jsonenc.Array) {
 		}
 		tried[line] = true
 		c, _ := s.Parser.Fork().Line(line)
-		if c == nil { // the command needs a name or the other mode, or takes no partition
+		if c == nil { // the command needs a name or the other mode
 			return
 		}
 		var impossible any
@@ -40,8 +40,9 @@ func (s *Session) commandsJSON() (all jsonenc.Array) {
 	}
 	for _, template := range syntax.Samples() {
 		lines, actors := s.forActors(template)
+		hasPartitions := s.model.IsPartitioned() && syntax.TakesPartition(template)
 		for i, line := range lines {
-			if try(line, actors[i], nil); !s.model.IsPartitioned() {
+			if try(line, actors[i], nil); !hasPartitions {
 				continue
 			}
 			for _, p := range s.model.Partitions {

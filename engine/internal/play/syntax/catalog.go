@@ -1,5 +1,7 @@
 package syntax
 
+import "strings"
+
 // This file answers other packages' questions about the command table.
 
 // samplesAfter holds the samples that the step JSON lists after those of another command. It only
@@ -28,6 +30,12 @@ func Samples() []string {
 		*list = append(*list, samplesAfter[s.name]...)
 	}
 	return append(first, last...)
+}
+
+// TakesPartition reports whether a sample line's command has the option --partition.
+func TakesPartition(sample string) bool {
+	name, _, _ := strings.Cut(sample, " ")
+	return findParam(findSpec(name).options, "--partition") != nil
 }
 
 // The names of the commands that change nothing, and of those that can add a client or a group to
