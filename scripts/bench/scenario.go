@@ -7,11 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strconv"
-	"strings"
-
-	"kaenlog/scripts/site/toolchain"
 )
 
 // failoverPackage has BenchmarkFailover and its script.
@@ -22,21 +18,20 @@ var threeBrokers string
 
 // scenarios compares the simulator with the release's.
 func (b *bench) scenarios() ([]row, error) {
-	native, errNative := b.nativeFailover()
-	wasm, errWasm := b.wasmFailover()
-	sites, err := b.buildSites()
-	if err := errors.Join(errNative, errWasm, err); err != nil {
+	script, err := os.ReadFile(filepath.Join(b.root, failoverPackage, "testdata", "failover.klog"))
+	if err != nil {
 		return nil, err
 	}
-	var played [][]float64
-	err = b.node(&played, nil, "bench-play.js", append([]string{threeBrokers}, sites...)...)
-	if err != nil {
+	native, errNative := b.nativeFailover()
+	wasm, errWasm := b.playInWasm(string(script))
+	played, err := b.playInWasm(threeBrokers)
+	if err := errors.Join(errNative, errWasm, err); err != nil {
 		return nil, err
 	}
 	return []row{
 		compared("a failover of 21 commands", "ms", native.ms),
 		compared("its allocations", "", native.memory),
-		compared("its time in wasm", "ms", wasm.ms),
+		compared("its time in wasm, with text and JSON", "ms", wasm),
 		compared("100 commands on three brokers, in wasm", "ms", played),
 	}, nil
 }
@@ -46,30 +41,23 @@ func (b *bench) nativeFailover() (costs, error) {
 	if err != nil {
 		return costs{}, err
 	}
-	return sample(b.ctx, 15, tests, func(test string) (cost, error) {
-		return b.failover(test, "-test.benchtime=200ms")
-	})
+	return sample(b.ctx, 15, tests, b.failover)
 }
 
-// wasmFailover compiles with the flags of the site builder.
-func (b *bench) wasmFailover() (costs, error) {
-	goroot, errRoot := b.command(b.root, "go", "env", "GOROOT").Output()
-	tests, err := b.build([]string{"GOOS=js", "GOARCH=wasm"}, slices.Concat(
-		[]string{"test", "-c", "-o", "OUT"}, toolchain.WasmFlags, []string{failoverPackage})...)
-	if err := errors.Join(errRoot, err); err != nil {
-		return costs{}, err
+// playInWasm times a script in the module that each source's site ships.
+func (b *bench) playInWasm(script string) (ms [][]float64, _ error) {
+	sites, err := b.buildSites()
+	if err != nil {
+		return nil, err
 	}
-	runner := filepath.Join(strings.TrimSpace(string(goroot)), "lib", "wasm", "wasm_exec_node.js")
-	return sample(b.ctx, 5, tests, func(test string) (cost, error) {
-		return b.failover("node", runner, test, "-test.benchtime=200x", "-test.count=3")
-	})
+	err = b.node(&ms, nil, "bench-play.js", append([]string{script}, sites...)...)
+	return ms, err
 }
 
 // failover runs a test binary. Those of both sources read this tree's script.
-func (b *bench) failover(program string, args ...string) (cost, error) {
-	cmd := b.command(filepath.Join(b.root, failoverPackage), program, slices.Concat(args,
-		[]string{"-test.run=^$", "-test.bench=^BenchmarkFailover$", "-test.benchmem"})...)
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH")} // wasm_exec.js refuses a large environment
+func (b *bench) failover(test string) (cost, error) {
+	cmd := b.command(filepath.Join(b.root, failoverPackage), test, "-test.run=^$",
+		"-test.bench=^BenchmarkFailover$", "-test.benchtime=200ms", "-test.benchmem")
 	out, err := cmd.Output()
 	if err != nil {
 		return cost{}, fmt.Errorf("BenchmarkFailover: %w\n%s", err, out)

@@ -73,14 +73,28 @@ func TargetEnv(goos, goarch string) []string {
 // WasmEnv is the TargetEnv of the wasm modules.
 var WasmEnv = TargetEnv("js", "wasm")
 
-// WasmFlags turn inlining off (-l), which makes the download smaller, except in the runtime and the
-// packages that it inlines from. Calls are slow in WebAssembly, and each allocation makes dozens.
-var WasmFlags = []string{"-gcflags=all=-l", "-gcflags=runtime=", "-gcflags=internal/runtime/...=",
-	"-gcflags=internal/abi=", "-gcflags=internal/byteorder=", "-gcflags=math/bits="}
+// inlined lists the packages that keep inlining in wasm, where calls are slow. Everywhere else it
+// gains too little for what it adds to the download.
+var inlined = []string{
+	// Allocating.
+	"runtime", "internal/runtime/...", "internal/abi", "internal/byteorder", "math/bits",
+	// Walking over the headers of batches.
+	"kaenlog/engine/segment", "kaenlog/engine/batch", "encoding/binary",
+	// Encoding the story.
+	"kaenlog/engine/internal/text/jsonenc", "strconv", "internal/strconv",
+}
+
+func wasmFlags() []string {
+	flags := []string{"-gcflags=all=-l"} // no inlining
+	for _, pkg := range inlined {
+		flags = append(flags, "-gcflags="+pkg+"=")
+	}
+	return flags
+}
 
 // Compile builds the main packages pkgs reproducibly and returns their wasm modules in order.
 func (t Go) Compile(pkgs ...string) ([][]byte, error) {
-	modules, err := t.Binaries(WasmEnv, pkgs, WasmFlags...)
+	modules, err := t.Binaries(WasmEnv, pkgs, wasmFlags()...)
 	for i := 0; err == nil && i < len(modules); i++ {
 		modules[i], err = t.afterLinking(modules[i])
 	}
