@@ -61,7 +61,7 @@ func (l *Log) lookupIn(s *segment, offset int64) (Lookup, error) {
 	defer v.release()
 	found := Lookup{Base: s.base, Entry: -1}
 	probe := &segment{dir: s.dir, base: s.base, swapped: s.swapped, hintCount: v.hintCount,
-		log: observedFile{v.log, found.countLogRead}}
+		isProbe: true, log: observedFile{v.log, found.countLogRead}}
 	if v.hints != nil {
 		probe.hints = observedFile{v.hints, func(_, size int64) { found.IndexBytes += size }}
 	}

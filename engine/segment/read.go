@@ -152,8 +152,14 @@ func (l *Log) walkFrom(s *segment, offset int64, use func(*walk) error) error {
 	if !hinted && v.hints != nil {
 		hint, hinted = searchIndex(v.hints, v.hintCount, s.base, offset)
 	}
+	var firstSize int64 // 0 if unknown
 	if hinted {
-		w.follow(hint)
+		firstSize = w.follow(hint)
+	}
+	if firstSize <= smallBatch && !s.isProbe {
+		ahead := newReadAhead(w.log, min(w.size, w.pos+usualWalk))
+		defer ahead.release()
+		w.log = ahead
 	}
 	for {
 		from := w.pos

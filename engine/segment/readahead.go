@@ -9,6 +9,9 @@ import (
 // smallBatch is the size up to which the calls to read a batch cost more than its bytes.
 const smallBatch = 2 << 10
 
+// usualWalk covers the small batches between two index entries, at the default interval.
+const usualWalk = 4<<10 + smallBatch
+
 // readAhead is a log file that serves consecutive small reads from one large read.
 type readAhead struct {
 	vfs.File

@@ -24,6 +24,7 @@ type segment struct {
 	next  int64  // base offset of the following segment; -1 for the active one
 
 	swapped bool // its log is still named .swap, and has no indexes
+	isProbe bool // a copy for Lookup, which reports each read, so nothing is read ahead
 
 	sealed sealed     // older only; guarded by Log.mu
 	clock  appendTime // guarded by Log.mu

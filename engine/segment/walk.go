@@ -21,15 +21,18 @@ type walk struct {
 // follow begins the walk at a batch that an index names. The index is a hint: an entry that
 // does not point to that batch is not followed, and the walk begins at the segment's start. What
 // can't be told from it is a batch inside a record's value, with the very offset of the entry.
-func (w *walk) follow(hint offsetEntry) {
+// It returns the size of the batch that it begins at, or 0 if it does not follow the entry.
+func (w *walk) follow(hint offsetEntry) int64 {
 	pos := int64(hint.pos)
 	if pos < 0 || pos >= w.size {
-		return
+		return 0
 	}
 	h, err := w.headAt(w.head[:], pos, w.size)
-	if err == nil && h.LastOffset() == w.s.base+int64(hint.rel) {
-		w.pos = pos
+	if err != nil || h.LastOffset() != w.s.base+int64(hint.rel) {
+		return 0
 	}
+	w.pos = pos
+	return h.Size()
 }
 
 // find goes to the first batch that ends at or above offset, or to the segment's end. The CRC
