@@ -63,5 +63,5 @@ func (s *runner) flip(c *command, l *model.Log) *Error {
 	}
 	s.cluster.Spend(s.out.Flipping(data, pos))
 	data[pos] ^= 1
-	return s.failure(c, r.Damage(pos, data[pos:]))
+	return s.failure(c, r.DamageByte(data, pos))
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io/fs"
 	"slices"
-	"sort"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
@@ -91,8 +90,20 @@ func (r *Replica) reportSwaps(all []event.Segment) {
 func (r *Replica) contents(s event.Segment, withRecords bool) event.SegmentContents {
 	var data []byte
 	r.cluster.Unmetered(func() { data, _ = r.ReadFile(s.Name()) })
-	found := event.SegmentContents{Segment: s}
-	for scan := segment.NewScanner(bytes.NewReader(data), int64(len(data)), s.Base); scan.Next(); {
+	return scanAfter(nil, s, data, withRecords)
+}
+
+// scanAfter finds the intact batches in a segment's bytes, of which the first ones are known.
+func scanAfter(
+	known []event.StoredBatch, s event.Segment, data []byte, withRecords bool,
+) event.SegmentContents {
+	found := event.SegmentContents{Segment: s, Batches: slices.Clip(known)}
+	scan := segment.NewScanner(bytes.NewReader(data), int64(len(data)), s.Base)
+	if len(known) > 0 {
+		last := known[len(known)-1]
+		scan.Resume(last.Pos+last.Size, last.Last+1)
+	}
+	for scan.Next() {
 		b := batch.Batch(data[scan.Pos():])
 		found.Batches = append(found.Batches, describe(b[:b.Size()], scan.Pos(), withRecords))
 	}
@@ -124,69 +135,4 @@ func (r *Replica) ReadFile(name string) ([]byte, error) {
 	data, err := vfs.ReadFile(r.reader(), r.path(name))
 	r.cluster.work += int64(len(data))
 	return data, err
-}
-
-// Damage replaces the last segment's bytes from pos on, as a faulty disk or a careless writer
-// would. It creates the first segment if there is none.
-//
-// Errors: ErrUp; the file system's.
-// Durability: the change is durable.
-func (r *Replica) Damage(pos int64, data []byte) error {
-	if r.Up() {
-		return ErrUp
-	}
-	f, err := r.openLastSegment()
-	if err != nil {
-		return err
-	}
-	if err = f.Truncate(pos); err == nil {
-		_, err = f.Append(data)
-	}
-	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	intact, opened := r.intact, r.opened
-	err = r.listSegments()
-	if r.cluster.cfg.Observe == nil {
-		return err
-	}
-	e := event.Damaged{IsShortened: len(data) == 0 && intact != nil}
-	if e.IsShortened {
-		e.Segment = r.Active()
-		r.keepUpTo(pos, intact, opened)
-	} else {
-		e.SegmentContents = r.contents(r.Active(), false)
-		r.intact = e.Batches
-	}
-	r.Emit(e)
-	return err
-}
-
-// keepUpTo derives what is left of a segment that has only been shortened, from what it held.
-func (r *Replica) keepUpTo(size int64, intact []event.StoredBatch, opened *event.Offsets) {
-	n := sort.Search(len(intact), func(i int) bool { return intact[i].Pos+intact[i].Size > size })
-	r.intact = intact[:n]
-	if n > 0 && opened != nil { // with an empty segment, opening also reads the older ones
-		end := intact[n-1].Last + 1
-		r.opened = &event.Offsets{Start: opened.Start, End: end,
-			HighWatermark: min(opened.HighWatermark, end)}
-	}
-}
-
-func (r *Replica) openLastSegment() (vfs.File, error) {
-	if r.exists {
-		return r.fs.OpenAppend(r.path(r.Active().Name()))
-	}
-	dir := r.dir()
-	if err := vfs.MkdirAllSync(r.fs, dir); err != nil {
-		return nil, err
-	}
-	f, err := r.fs.Create(r.path(event.Segment{}.Name()))
-	if err != nil {
-		return nil, err
-	}
-	if err := r.fs.SyncDir(dir); err != nil {
-		return nil, errors.Join(err, f.Close())
-	}
-	return f, nil
 }
