@@ -192,17 +192,19 @@ const compat = "kaenlog/scripts/compat"
 
 func (s *session) compatTests() error { return s.goTest(nil, "-count=1", compat) }
 
-// nextGoTests builds klog and the site with the newest Go and compares their golden output.
+// nextGoTests builds klog and the site with the newest Go and compares their golden output. It also
+// tests direct jumps, which depend on the shape of the compiler's code.
 func (s *session) nextGoTests() error {
 	dist := filepath.Join(s.root, ".build", "go-next")
 	run := func(args ...string) error {
-		return s.show(command{env: []string{"GOTOOLCHAIN=" + nextGo, "GOROOT=", "DIST=" + dist},
-			args: args})
+		env := []string{"GOTOOLCHAIN=" + nextGo, "GOROOT=", "DIST=" + dist, testtier.CI.Env()}
+		return s.show(command{env: env, args: args})
 	}
 	native := run("go", "test", "-vet=off", "-run=TestScripts/golden", "./scripts/klog")
 	wasm := run("go", "run", "./scripts/site", "build", "-out", dist)
 	if wasm == nil {
-		wasm = run("node", "--test", "--test-reporter=dot", "site/tests/unit/klog.test.js")
+		wasm = run("node", "--test", "--test-reporter=dot", "site/tests/unit/klog.test.js",
+			"site/tests/unit/jumps.test.js")
 	}
 	return errors.Join(native, wasm)
 }

@@ -1,5 +1,6 @@
 // Each delivery mode prints the golden bytes in WebKitGTK.
 
+import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { built, host } from "../support/deploy.js";
@@ -7,6 +8,7 @@ import { makeDisk } from "../support/disk.js";
 import { pageOf } from "../support/element.js";
 import { identical, sizes } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
+import { PROBE_RESULTS, inlineProbe } from "../support/probe.js";
 import { startBrowser } from "./webdriver.js";
 
 test("WebKitGTK", async (t) => {
@@ -24,6 +26,9 @@ test("WebKitGTK", async (t) => {
     await browser.expectStatus(scope, verdict);
   }
 
+  await t.test("Go recovers from panics and resumes goroutines", async () => {
+    assert.deepEqual(await browser.evaluate(inlineProbe()), PROBE_RESULTS);
+  });
   const demos = `${server.origin}/en/demos.html`;
   for (const demo of Object.keys(sizes)) await t.test(`runs ${demo}`, () => run(demos, demo));
   await t.test("runs embedded", () => run(`${server.origin}/lesson/`, "recovery"));

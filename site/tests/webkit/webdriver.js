@@ -51,6 +51,8 @@ export async function startBrowser(t) {
 
   return {
     goto: (url) => send("POST", "/url", { url }),
+    evaluate: (expression) =>
+      send("POST", "/execute/sync", { script: `return ${expression};`, args: [] }),
     press: async (scope, name) =>
       send("POST", `/element/${await find(scope, "button", name)}/click`, {}),
     expectText: find,
