@@ -1,7 +1,7 @@
 // Command bench measures the rows of the table in site/docs/performance.md, and rewrites them.
 // `make bench` runs it, or in this directory:
 //
-//	go run . [-only PART,PART…] [-dir DIR]
+//	go run . [-only PART,PART…] [-dir DIR] [-against COMMIT]
 //
 // It measures the last release too. A regression is marked in the table and listed at the end, and
 // is not an error. This is a module of its own, so that `make test` does not build it.
@@ -41,6 +41,8 @@ func main() {
 		"the parts to measure; the others are sizes, site and edge")
 	dir := flag.String("dir", "", "directory for temporary files, which selects the disk to "+
 		"measure (default: .build of the repository)")
+	flag.StringVar(&release, "against", lastRelease,
+		"the commit to compare with; for any but the last release, the rows are only printed")
 	if flag.Parse(); flag.NArg() > 0 {
 		flag.Usage()
 		os.Exit(2)
@@ -111,6 +113,9 @@ func (b *bench) update(name string) ([]row, error) {
 		text += r.markdown()
 	}
 	fmt.Print(text)
+	if release != lastRelease {
+		return rows, nil
+	}
 	return rows, savePart(filepath.Join(b.root, "site", "docs", "performance.md"), name, text)
 }
 

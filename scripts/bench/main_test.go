@@ -27,6 +27,8 @@ func TestARegressionStandsOutFromAnOpenGoal(t *testing.T) {
 		"a known miss":         {row{Values: one(202), Released: one(202), Goal: 150}, goalOpen},
 		"a miss that grows":    {row{Values: one(230), Released: one(202), Goal: 150}, regression},
 		"growing up to a goal": {row{Values: one(20), Released: one(16), Goal: 20}, onTarget},
+		"faster, as planned":   {row{Values: one(6), Released: one(10), RatioGoal: 0.6}, onTarget},
+		"not fast enough":      {row{Values: one(7), Released: one(10), RatioGoal: 0.6}, goalOpen},
 		"steep, as before":     {row{Values: one(14), Released: one(14), Baseline: tenth(1)}, goalOpen},
 		"linear, but slower":   {row{Values: one(20), Released: one(10), Baseline: tenth(2)}, regression},
 	} {
@@ -79,7 +81,7 @@ func TestTheSummaryListsOnlyRegressions(t *testing.T) {
 }
 
 func TestRowsAreMatchedWithTheReleasesByName(t *testing.T) {
-	const ours = "the largest (`a.html`), gzip: 3.0 kB (target 4)\nnew: 1.0 kB (target 2)\n"
+	const ours = "the largest (`a.html`), gzip: 3.0 kB (target 4)\nnew: 1.0 kB\n"
 	const theirs = "gone: 7 lines (target 8)\nthe largest (`b.html`), gzip: 5.0 kB (target 6)\n"
 	rows, err := withRelease([]string{ours, theirs}, parseSizes)
 	if err != nil || len(rows) != 2 || rows[0].Goal != 4 ||

@@ -7,12 +7,14 @@ import (
 	"slices"
 )
 
-// release is the commit that this tree is compared with.
-const release = "32c5113a"
+const lastRelease = "32c5113a"
+
+// release is the commit that this tree is compared with. The flag -against changes it.
+var release = lastRelease
 
 // unpackRelease adds the release to the sources, if the clone has it.
 func (b *bench) unpackRelease() error {
-	at := filepath.Join(b.dir, release)
+	at := filepath.Join(b.dir, "release")
 	if b.command(b.root, "git", "archive", "-o", at+".tar", release).Run() != nil {
 		fmt.Println("this clone does not have commit", release+", so nothing is compared with it")
 		return nil

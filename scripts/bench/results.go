@@ -21,8 +21,9 @@ type row struct {
 	Released   []float64 // the last release's in the same run; nil if it could not be measured
 
 	// A row has at most one goal. Without any, its only target is the tolerance.
-	Goal     float64 // the upper limit of the median; 0 for none
-	Baseline *baseline
+	Goal      float64 // the upper limit of the median; 0 for none
+	RatioGoal float64 // the upper limit of the ratio to the last release; 0 for none
+	Baseline  *baseline
 }
 
 // baseline is the cost of something else in the same rounds: Kafka, or a tenth of the work.
@@ -61,6 +62,8 @@ func (r row) goal() (text string, isMet bool) {
 	switch b := r.Baseline; {
 	case r.Goal > 0:
 		return r.quantity(r.Goal), median(r.Values) <= r.Goal
+	case r.RatioGoal > 0 && r.Released != nil && release == lastRelease:
+		return number(r.RatioGoal) + "× " + release, median(ratios(r.Values, r.Released)) <= r.RatioGoal
 	case b != nil && b.Goal > 0:
 		return number(b.Goal) + "× " + b.Name, median(ratios(r.Values, b.Values)) <= b.Goal
 	}

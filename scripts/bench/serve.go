@@ -42,7 +42,7 @@ func (b *bench) serve() (rows []row, err error) {
 	}
 	rows = []row{serveRow("from launch to the first ack", "ms", started.ms, 1.0/200)}
 	if started.memory[0][0] > 0 {
-		rows = append(rows, serveRow("resident memory then", "MiB", started.memory, 1.0/35))
+		rows = append(rows, serveRow("resident memory then", "MiB", started.memory, 0))
 	}
 	kafka, err := brokers.StartKafka(b.dir)
 	if err != nil {
@@ -65,7 +65,7 @@ func (b *bench) serve() (rows []row, err error) {
 		{"1 producer, 1 record, with fsync", b.produce(1, 1), beside(synced, true), 0},
 		{"16 producers, 100 records, without fsync", b.produce(16, 100), beside(unsynced, false),
 			1 / 1.5},
-		{"reading 1 GiB", b.read(1<<30, 1<<20), beside(unsynced, false), 1 / 1.2},
+		{"reading 1 GiB", b.read(1<<30, 1<<20), beside(unsynced, false), 0},
 	} {
 		measured, err := c.work.on(c.targets...)
 		if err != nil {

@@ -94,7 +94,12 @@ func parseSizes(text string) (rows []row, _ error) {
 	for line := range strings.Lines(text) {
 		what, size, _ := strings.Cut(line, ": ")
 		r := row{What: what, Values: []float64{0}}
-		if _, err := fmt.Sscanf(size, "%f %s (target %f)", &r.Values[0], &r.Unit, &r.Goal); err != nil {
+		size, goal, hasGoal := strings.Cut(size, " (target ")
+		_, err := fmt.Sscan(size, &r.Values[0], &r.Unit)
+		if err == nil && hasGoal {
+			_, err = fmt.Sscanf(goal, "%f)", &r.Goal)
+		}
+		if err != nil {
 			return nil, fmt.Errorf("reading %q: %w", line, err)
 		}
 		rows = append(rows, r)

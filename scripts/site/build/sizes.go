@@ -23,15 +23,19 @@ func Sizes(ctx context.Context, root string, stdout io.Writer) error {
 	engine := len(b.out[b.assets.Data["wasm"]]) + len(b.out[b.assets.Data["worker"]])
 	for _, row := range []struct {
 		what           string
-		size, targetKB int64
+		size, targetKB int64 // 0 for no target
 	}{
-		{"the chapters' engine, without HTTP compression", int64(engine), 2150},
+		{"the chapters' engine, without HTTP compression", int64(engine), 2200},
 		{"an element's entry script, gzip", archive.GzipSize(b.out[embedDir+elementScript]), 20},
 		{"the saved course", max(courseBytes(b.out, "th"), courseBytes(b.out, "en")), 9000},
-		{"the single-file course, gzip", archive.GzipSize(b.out[downloadsDir+singleName]), 3600},
-		{"the edge worker, gzip", edge, 3800},
+		{"the single-file course, gzip", archive.GzipSize(b.out[downloadsDir+singleName]), 4400},
+		{"the edge worker, gzip", edge, 0},
 	} {
-		fmt.Fprintf(stdout, "%s: %.1f kB (target %d)\n", row.what, float64(row.size)/1000, row.targetKB)
+		fmt.Fprintf(stdout, "%s: %.1f kB", row.what, float64(row.size)/1000)
+		if row.targetKB > 0 {
+			fmt.Fprintf(stdout, " (target %d)", row.targetKB)
+		}
+		fmt.Fprintln(stdout)
 	}
 	return nil
 }

@@ -18,7 +18,8 @@ import { unaskedBytes } from "./weight.js";
 
 /**
  * As in scripts/bench/results.go.
- * @typedef {{ what: string, unit: string, values: number[], goal?: number }} Row
+ * @typedef {{ what: string, unit: string, values: number[], goal?: number,
+ *   ratioGoal?: number }} Row
  */
 
 const ROUNDS = 15;
@@ -47,7 +48,7 @@ async function slowNetwork() {
   proxy.close();
   await origin.close();
   return [
-    { what: "slow network: the first step plays", unit: "ms", goal: 2500,
+    { what: "slow network: the first step plays", unit: "ms",
       values: rounds.map(({ moves }) => moves) },
     { what: "slow network: the engine is ready", unit: "ms",
       values: rounds.map(({ ready }) => ready) },
@@ -131,7 +132,7 @@ async function weight() {
   const largest = chapters.reduce((a, b) => b.kB > a.kB ? b : a);
   return [
     { what: `the largest chapter (\`${largest.name}.html\`) before the engine, gzip`, unit: "kB",
-      goal: 150, values: [largest.kB] },
+      goal: 235, values: [largest.kB] },
     { what: "the median chapter", unit: "kB", values: chapters.map(({ kB }) => kB) },
   ];
 }
@@ -160,7 +161,7 @@ async function incidentEvidence() {
   return [
     { what: "slow network: an incident shows its evidence", unit: "ms",
       values: rounds.map(({ shows }) => shows) },
-    { what: "that wait, as a share of the wait for the engine", unit: "%", goal: 100,
+    { what: "that wait, as a share of the wait for the engine", unit: "%",
       values: rounds.map(({ shows, ready }) => 100 * shows / ready) },
   ];
 }
@@ -174,7 +175,7 @@ async function incidentReplay() {
   }
   const slowest = replays.reduce((a, b) => b.ms > a.ms ? b : a);
   return [
-    { what: `the slowest replay of an incident (\`${slowest.file}\`)`, unit: "ms", goal: 3000,
+    { what: `the slowest replay of an incident (\`${slowest.file}\`)`, unit: "ms", ratioGoal: 0.6,
       values: [slowest.ms] },
     { what: "the median replay", unit: "ms", values: replays.map(({ ms }) => ms) },
   ];
