@@ -63,6 +63,9 @@ type Env struct {
 
 	// Prompt, if set, runs play interactively when it has no FILE.
 	Prompt func(*scenario.Session) error
+
+	// Monitor, if set, is told how far play is.
+	Monitor scenario.Monitor
 }
 
 // Other is a command of a host's own. Run is given the words behind its name, and --help alone

@@ -113,6 +113,7 @@ func (env Env) playInto(r *Result, file string, interactive bool, format string,
 	}
 	o := PlayOptions(v, format == "json")
 	o.Story = o.Story || format == "mermaid"
+	o.Monitor = env.Monitor
 	if interactive {
 		s := scenario.NewSession(o)
 		return errors.Join(env.Prompt(s), export(s))

@@ -28,7 +28,12 @@ func FlipSwitch(script, name string) (flipped string, isOn bool, err error) {
 //
 // Concurrency: one call at a time. The session is valid until the next call.
 func Playground() func(script []byte, request map[string]string) (json []byte, s *Session) {
-	answer := playground.New()
+	return MonitoredPlayground(nil)
+}
+
+// MonitoredPlayground is Playground with a monitor for its runs.
+func MonitoredPlayground(m Monitor) func([]byte, map[string]string) ([]byte, *Session) {
+	answer := playground.New(m)
 	return func(script []byte, request map[string]string) ([]byte, *Session) {
 		json, s := answer(script, request)
 		return json, &Session{run: s}

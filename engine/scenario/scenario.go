@@ -38,6 +38,17 @@ type Options struct {
 	// Goal is commands that must run without an error after the script. Session.JSON says whether
 	// they do; they are no part of the run.
 	Goal string
+
+	// Monitor may be nil. It has no effect on the result.
+	Monitor Monitor
+}
+
+// Monitor is told how far a long run is. A short run tells it nothing.
+type Monitor interface {
+	// Progress gets the line that is running, and an estimate from 0 to 1 of how much of the script
+	// has run. The warning is "" unless the script will reach a limit at its present rate. Progress
+	// is called in the middle of a command, so it must not use the session.
+	Progress(line int, done float64, warning string)
 }
 
 // The codes of an Error.
@@ -82,7 +93,8 @@ type File struct {
 }
 
 func (o Options) internal() run.Options {
-	return run.Options{Thai: o.Thai, JSON: o.JSON, MaxBytes: o.MaxBytes, Story: o.Story, Goal: o.Goal}
+	return run.Options{Thai: o.Thai, JSON: o.JSON, MaxBytes: o.MaxBytes, Story: o.Story, Goal: o.Goal,
+		Monitor: o.Monitor}
 }
 
 // Session is a scenario in progress.

@@ -55,9 +55,10 @@ func main() {
 func run(args []string, stdout, stderr io.Writer, line *progress, stops *interrupts) int {
 	line.begin()
 	out := line.above(stdout)
+	monitor := &playMonitor{line: line, stderr: stderr}
 	r := cli.Run(args, cli.Env{Place: place, Stdout: out, Progress: line.tell, Guard: stops.guard,
 		Decoder: &codec.Decoder{}, OpenStream: openStream, OpenScript: openScript,
-		Prompt: prompter(stdout, stderr, stops),
+		Prompt: prompter(stdout, stderr, stops, monitor), Monitor: monitor,
 		Others: []cli.Other{brokerCommand{out, stderr, stops}.command(),
 			server{out, stderr, stops}.command(), audit.Command(openScript)}})
 	if len(r.Stdout) > 0 {

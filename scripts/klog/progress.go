@@ -27,6 +27,7 @@ type progress struct {
 	now     func() time.Time
 
 	mu     sync.Mutex
+	start  time.Time
 	next   time.Time // when to write again
 	shown  int       // columns that are written
 	inLine bool      // the terminal's last line is standard output's, and not ended
@@ -34,18 +35,27 @@ type progress struct {
 
 // begin starts the time.
 func (p *progress) begin() {
+	p.start = p.now()
 	if _, ok := p.columns(); ok {
-		p.next = p.now().Add(progressAfter)
+		p.next = p.start.Add(progressAfter)
 	}
 }
 
+// isLong reports whether the command has run long enough to need a word, on a terminal or not.
+func (p *progress) isLong() bool { return p.now().Sub(p.start) >= progressAfter }
+
 // tell says how far a file is; it implements cli.Env's Progress.
 func (p *progress) tell(at inspect.Progress) {
+	p.show(func(columns int) string { return progressText(at, columns) })
+}
+
+// show rewrites the line if that is due, with a text that fits into so many columns.
+func (p *progress) show(textFor func(columns int) string) {
 	if p.next.IsZero() || p.now().Before(p.next) {
 		return
 	}
 	width, _ := p.columns()
-	text := progressText(at, width-1) // in a terminal's last column some begin a new line
+	text := textFor(width - 1) // in a terminal's last column some begin a new line
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.next = p.now().Add(progressEvery)

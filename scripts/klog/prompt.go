@@ -25,7 +25,9 @@ Press Tab to complete a word, and the up arrow for earlier commands.
 `
 
 // prompter returns cli.Env's Prompt, or nil if standard input is not a terminal.
-func prompter(out, stderr io.Writer, stops *interrupts) func(*scenario.Session) error {
+func prompter(
+	out, stderr io.Writer, stops *interrupts, monitor *playMonitor,
+) func(*scenario.Session) error {
 	fd := int(os.Stdin.Fd())
 	state, err := term.GetState(fd)
 	if err != nil {
@@ -34,11 +36,11 @@ func prompter(out, stderr io.Writer, stops *interrupts) func(*scenario.Session) 
 	return func(s *scenario.Session) error {
 		restore := func() { term.Restore(fd, state) } // the editor turns echo off
 		stops.cleanup.Store(&restore)
-		return prompt(s, out, stderr)
+		return prompt(s, out, stderr, monitor)
 	}
 }
 
-func prompt(s *scenario.Session, out, stderr io.Writer) error {
+func prompt(s *scenario.Session, out, stderr io.Writer, monitor *playMonitor) error {
 	editor := liner.NewLiner()
 	defer editor.Close()
 	editor.SetCtrlCAborts(true)
@@ -80,7 +82,10 @@ func prompt(s *scenario.Session, out, stderr io.Writer) error {
 			err = saveScript(strings.Trim(rest, `"`), script)
 		default:
 			noted, kafkaNoted := len(s.Notes()), len(s.KafkaNotes())
-			if text, err = s.Run(line); err == nil {
+			monitor.begin()
+			text, err = s.Run(line)
+			monitor.end()
+			if err == nil {
 				script += line + "\n"
 			}
 			kafkaNotes = s.KafkaNotes()[kafkaNoted:]

@@ -5,6 +5,7 @@ import { createRequire } from "node:module";
 import { makeGo } from "virtual:wasm-exec";
 
 import { createGoRuntime } from "../runtime/go-runtime.js";
+import { ProgressLine } from "./progress-line.js";
 
 /** @import { Caller } from "../runtime/calls.js" */
 /** @import { Runtime } from "../runtime/go-runtime.js" */
@@ -27,7 +28,10 @@ export function startEngine() {
     async call(method, args) {
       runtime ??= createGoRuntime(await WebAssembly.compile(readExport("wasm")), makeGo);
       const start = performance.now();
-      return { ...await runtime.call(method, args), elapsedMs: performance.now() - start };
+      const line = new ProgressLine(process.stderr, () => performance.now() - start);
+      const answer = await runtime.call(method, args, (progress) => line.show(progress))
+        .finally(() => line.erase());
+      return { ...answer, elapsedMs: performance.now() - start };
     },
   };
 }

@@ -329,6 +329,8 @@ function sendRequest(link, request, { signal, reporter, isReply, limitMs }) {
         if (message.type === "progress") {
           restartTimer();
           reporter.progress(message);
+        } else if (message.type === "script-progress") {
+          reporter.monitor?.(message);
         } else if (isReply(message)) {
           cleanup();
           resolve(message);

@@ -3,7 +3,7 @@
 import { klogError } from "./error.js";
 import { createGoGlobal } from "./go-global.js";
 
-/** @import { Exports, LessonMethod, MakeGo, Method, RawAnswer } from "./internal.js" */
+/** @import { Exports, LessonMethod, MakeGo, Method, Monitor, RawAnswer } from "./internal.js" */
 
 /**
  * A running instance of the wasm module.
@@ -17,7 +17,7 @@ import { createGoGlobal } from "./go-global.js";
 /**
  * @typedef {object} Runtime
  * @property {() => Promise<string>} start starts an instance if needed; returns its version
- * @property {(method: Method, args: unknown[]) => Promise<RawAnswer>} call
+ * @property {(method: Method, args: unknown[], monitor?: Monitor) => Promise<RawAnswer>} call
  * @property {() => void} stop releases the instance and its memory
  */
 
@@ -42,8 +42,9 @@ export function createGoRuntime(module, makeGo, steps = 0) {
     async start() {
       return (await ensureRunning()).exports.version;
     },
-    async call(method, args) {
+    async call(method, args, monitor) {
       const instance = await ensureRunning();
+      instance.exports.monitor = (line, done, warning) => monitor?.({ line, done, warning });
       /** @type {Promise<RawAnswer>} */
       let result;
       try {

@@ -22,6 +22,7 @@ export interface Files {
   wasmSize: number;
   /** hex-encoded */
   wasmSha256: string;
+  savedWasm?: SavedModule | undefined;
   /** the script that renders and verifies runs */
   views: string;
   /** a Subresource Integrity hash, like packedIntegrity */
@@ -37,16 +38,37 @@ export interface Files {
   version: string;
 }
 
+/** The audit's module, which contains the chapters' engine. A saved course has only this one. */
+export interface SavedModule {
+  /** of its file, which is beside the chapters' module */
+  name: string;
+  size: number;
+  sha256?: string;
+}
+
 /** The wasm module: its URL, or the compiled module. */
 export interface WasmSource {
   url: string | null;
   size: number;
   /** hex-encoded checksum; if absent, the download is not verified */
   sha256?: string;
+  saved?: SavedModule | undefined;
   module: WebAssembly.Module | null;
   /** bypass the HTTP cache, because the last download was bad */
   fresh: boolean;
 }
+
+/** How far a long script is. */
+export interface ScriptProgress {
+  line: number;
+  /** an estimate, from 0 to 1 */
+  done: number;
+  /** "" unless the script will reach a limit at its present rate */
+  warning: string;
+}
+
+/** Called now and then during a long script. */
+export type Monitor = (progress: ScriptProgress) => void;
 
 // A page may host an older copy of the worker script, so the messages keep their released names.
 export type ToHost =
@@ -56,6 +78,7 @@ export type ToHost =
 export type FromHost =
   | { type: "up"; lockName?: string }
   | ({ type: "progress" } & Progress)
+  | ({ type: "script-progress" } & ScriptProgress)
   | { type: "program"; module: WebAssembly.Module }
   | { type: "open"; version: string }
   | { type: "shut"; error: SerializedError }
@@ -91,6 +114,8 @@ export interface Exports {
   experiment(name: string, options: object): Promise<RawAnswer>;
   version: string;
   ready?: () => void;
+  /** set by the host: see ScriptProgress */
+  monitor?: (line: number, done: number, warning: string) => void;
   /** set by the host: maximum file system operations per call; 0 for no limit */
   steps?: number;
 }

@@ -9,8 +9,10 @@ import { callUserCode } from "./arguments.js";
  * error is rethrown once the engine is in a consistent state.
  */
 export class ProgressReporter {
-  /** @param {CallOptions} call */
-  constructor({ onPhase, onProgress }) {
+  /** @param {CallOptions & { monitor?: import("./internal.js").Monitor }} call */
+  constructor({ onPhase, onProgress, monitor }) {
+    /** only the elements pass this one */
+    this.monitor = monitor;
     /** @private */
     this.onPhase = onPhase;
     /** @private */

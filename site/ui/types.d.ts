@@ -21,7 +21,10 @@ export interface Outcome {
   words: string;
 }
 
-export type Call = CallOptions & { signal: AbortSignal };
+export type Call = CallOptions & {
+  signal: AbortSignal;
+  monitor?: import("../runtime/internal.js").Monitor;
+};
 
 /** What the course's pages tell their elements. */
 export interface Course {

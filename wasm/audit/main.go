@@ -7,14 +7,10 @@
 package main
 
 import (
-	"runtime/debug"
-
 	"kaenlog/engine/audit"
 	"kaenlog/wasm/internal/lesson"
 )
 
 func main() {
-	debug.SetGCPercent(400)         // a search allocates much and keeps almost nothing
-	debug.SetMemoryLimit(256 << 20) // but a long scenario keeps much, and linear memory never shrinks
 	lesson.Serve(map[string]lesson.Handler{"audit": audit.Page()})
 }

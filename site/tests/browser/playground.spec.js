@@ -6,8 +6,9 @@ import { shareLink } from "../../ui/playground/persistence.js";
 import { download } from "../support/download.js";
 import { listen, test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
-import { openLesson, openStepMode, playgroundOf } from "../support/playground.js";
+import { openLesson, openPlayground, openStepMode, playgroundOf } from "../support/playground.js";
 import { usePrintStyles } from "../support/print.js";
+import { STUCK_FOR_A_WEEK } from "../support/scenarios.js";
 
 async function open({ page, site }, path, preset) {
   await page.goto(site.url + path);
@@ -303,3 +304,12 @@ test("a long run can be stopped, and the next one works", async ({ page, site })
   await play.toEnd();
   await play.expectCells("tea, offset 0 on A");
 });
+
+test("a script that is heading for a limit gets a warning, and can be stopped",
+  async ({ page, site }) => {
+    const play = await openPlayground(page, `${site.url}en/playground.html`);
+    await play.script.fill(STUCK_FOR_A_WEEK);
+    await expect(play.status).toHaveText(/^Line 4: at this rate, .* limit on work/);
+    await play.button("run.stop").click();
+    await expect(play.status).toHaveText(play.t("run.stopped"));
+  });

@@ -14,3 +14,10 @@ export const examples = readdirSync(dir).filter((file) => file.endsWith(".klog")
 
 export const englishGolden = (name) =>
   readFileSync(new URL(`../../../engine/demo/golden/en/${name}.txt`, import.meta.url));
+
+/** Reaches a limit, but only after minutes in wasm. */
+export const STUCK_FOR_A_WEEK = `config mode=kafka replicas=3 partitions=3
+send bad
+consumer ann --group cooks auto.offset.reset=earliest --fail-on bad
+wait 7d
+`;

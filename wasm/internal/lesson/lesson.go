@@ -7,7 +7,8 @@
 // (the host makes that one for it alone; the page's is never touched), calls klog.ready when
 // the host put such a function there, and waits for calls for ever. Where the host put a number
 // klog.steps there, and it is more than 0, no call does more steps (api.Limit), and each gives way
-// to the host's event loop now and then.
+// to the host's event loop now and then. During a long playground or playLine call, the host's
+// klog.monitor(line, done, warning) is told how far the script is: see scenario.Monitor.
 //
 //	klog.demo(name, options)       -> Promise<{json: string, bytes: Uint8Array}>
 //	klog.run(words)                -> Promise<{json: string, bytes: Uint8Array, exit: number,
@@ -30,6 +31,7 @@ package lesson
 
 import (
 	"bytes"
+	"runtime"
 	"syscall/js"
 
 	"kaenlog/engine/cli"
@@ -55,8 +57,14 @@ func (h Handler) call(args []js.Value) (any, error) {
 	return bridge.Object(map[string]any{"json": json, "bytes": bridge.Bytes()}), nil
 }
 
+// ballast makes the garbage collector wait longer while the heap is small: most runs allocate much
+// and keep little. A higher GC percent would also multiply the memory of a long run, which wasm
+// never gives back, and a memory limit would make that run collect all the time.
+var ballast = make([]byte, 16<<20)
+
 // Serve exports the engine's functions and some more, and never returns.
 func Serve(more map[string]Handler) {
+	defer runtime.KeepAlive(ballast)
 	host := js.Global().Get("klog")
 	if host.IsUndefined() {
 		host = bridge.Object(nil)
@@ -78,7 +86,8 @@ func Serve(more map[string]Handler) {
 	host.Set("play", bridge.Func("play", func(args []js.Value) (any, error) {
 		return play(argument(args, 0), argument(args, 1))
 	}))
-	answer := scenario.Playground()
+	monitor := &hostMonitor{host}
+	answer := scenario.MonitoredPlayground(monitor)
 	host.Set("playground", bridge.Func("playground", func(args []js.Value) (any, error) {
 		return playground(answer, argument(args, 0), argument(args, 1))
 	}))
@@ -89,7 +98,7 @@ func Serve(more map[string]Handler) {
 		return check(argument(args, 0))
 	}))
 	host.Set("playLine", bridge.Func("playLine", func(args []js.Value) (any, error) {
-		return playLine(argument(args, 0), argument(args, 1))
+		return playLine(argument(args, 0), argument(args, 1), monitor)
 	}))
 	host.Set("experiment", bridge.Func("experiment", func(args []js.Value) (any, error) {
 		return drawn(argument(args, 0), argument(args, 1), api.Experiment)

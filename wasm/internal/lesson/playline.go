@@ -15,12 +15,13 @@ import (
 
 // playLine runs "klog play" on the host's files. read takes a path, and returns the file's bytes or
 // else the text of an error.
-func playLine(line, read js.Value) (any, error) {
+func playLine(line, read js.Value, monitor *hostMonitor) (any, error) {
 	words, err := bridge.Strings(line)
 	if err != nil {
 		return nil, err
 	}
 	result := cli.Run(append([]string{"play"}, words...), cli.Env{
+		Monitor: monitor,
 		Place: func(string) (vfs.FS, string, error) {
 			return nil, "", errors.New("only the native klog writes files")
 		},

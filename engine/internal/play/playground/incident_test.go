@@ -7,7 +7,7 @@ import (
 
 func TestAnIncidentReportsItsProgressAndRestartsForAnotherChoice(t *testing.T) {
 	const script = "config mode=kafka\nload 1/s # @load\nwait 25s\n"
-	engine := New()
+	engine := New(nil)
 	for i, call := range []struct{ run, want string }{
 		{"", `{"progress":40}`},
 		{"", `{"progress":80}`},

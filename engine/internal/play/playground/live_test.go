@@ -159,7 +159,7 @@ func TestRunNeedsAClusterThatCanGoOn(t *testing.T) {
 
 func TestALostSessionIsReplayed(t *testing.T) {
 	for name, lose := range map[string]func(*page){
-		"a new worker":      func(p *page) { p.engine = New() },
+		"a new worker":      func(p *page) { p.engine = New(nil) },
 		"another element":   func(p *page) { p.engine([]byte("send tea"), nil) },
 		"a dropped answer":  func(p *page) { p.engine([]byte(p.Script), edit("run")) },
 		"a different story": func(p *page) { p.Events++ },
@@ -190,7 +190,7 @@ func TestATickDoesNotTellOfItsEnd(t *testing.T) {
 func TestTheRateOfAGroupIsThatOfEachMember(t *testing.T) {
 	p := open(t, shop+"consumer k3 --group cooks\nleave k3\nconsumer b --group bills\n", nil)
 	p.do("rate rate=0 member=k3; run ms=10000")
-	_, s := New()([]byte(p.Script+"expect --group cooks processed-count=0\n"), nil)
+	_, s := New(nil)([]byte(p.Script+"expect --group cooks processed-count=0\n"), nil)
 	if len(s.Errors) > 0 || len(s.Model().Consumer("b").Processed) == 0 {
 		t.Error(s.Text())
 	}
@@ -230,7 +230,7 @@ func TestARunEndsAtItsLimit(t *testing.T) {
 
 func TestASettingCannotMakeARunTooLongToReplay(t *testing.T) {
 	testtier.Require(t, testtier.Full)
-	p := &page{t: t, engine: New(),
+	p := &page{t: t, engine: New(nil),
 		reply: reply{Script: strings.Replace(shop, "partitions=3", "partitions=12", 1) + "wait 8m\n"}}
 	if got := p.do("replicas=5"); !strings.Contains(got.Refusal, "too long to replay") {
 		t.Errorf("refusal %q", got.Refusal)
@@ -239,7 +239,7 @@ func TestASettingCannotMakeARunTooLongToReplay(t *testing.T) {
 
 // secondsAfter returns a function that runs ten more seconds with two presses, after some minutes.
 func secondsAfter(t testing.TB, minutes int) func() {
-	engine, script := New(), fmt.Sprintf("%swait %dm\n", shop, minutes)
+	engine, script := New(nil), fmt.Sprintf("%swait %dm\n", shop, minutes)
 	_, session := engine([]byte(script), nil)
 	p := &page{t: t, engine: engine, reply: reply{Script: script, Events: session.StoryEvents()}}
 	return func() {
@@ -289,7 +289,7 @@ func TestABatchAtTheEndOfARunIsReadWithoutAReplay(t *testing.T) {
 	p.do("run;kill broker=B;run")
 	for steps, replays := range map[string]bool{"6": true, "8": false} {
 		got, session := p.engine([]byte(p.Script), request{"steps": steps})
-		want, _ := New()([]byte(p.Script), request{"steps": steps})
+		want, _ := New(nil)([]byte(p.Script), request{"steps": steps})
 		if string(got) != string(want) || string(got) == "null" {
 			t.Errorf("after %s steps: got %s, want %s", steps, got, want)
 		}

@@ -22,11 +22,14 @@ var (
 )
 
 // New returns the function that answers: see scenario.Playground.
-func New() func(script []byte, request map[string]string) (json []byte, s *run.Session) {
+func New(monitor run.Monitor) func([]byte, map[string]string) (json []byte, s *run.Session) {
+	if monitor != nil { // options are compared below, and not every type of monitor can be
+		monitor = &struct{ run.Monitor }{monitor}
+	}
 	var last *playground // a press on the script that ran last runs only its own lines
 	var incidents incidents
 	return func(data []byte, request map[string]string) ([]byte, *run.Session) {
-		p := newPlayground(string(data), request)
+		p := newPlayground(string(data), request, monitor)
 		if request["incident"] != "" {
 			return incidents.answer(p)
 		}
@@ -127,10 +130,10 @@ type playground struct {
 	stopped bool          // by an error
 }
 
-func newPlayground(script string, request map[string]string) *playground {
+func newPlayground(script string, request map[string]string, monitor run.Monitor) *playground {
 	words := narration.Language{Thai: request["lang"] == "th"}
 	s := run.New(run.Options{Thai: words.Thai, JSON: true, Story: true, Goal: request["goal"],
-		Playground: true, Evidence: request["evidence"] == "true"})
+		Playground: true, Evidence: request["evidence"] == "true", Monitor: monitor})
 	return &playground{Session: s, request: request, script: script, words: words,
 		rules: run.NewRules(words, request["setup"], request["commands"])}
 }

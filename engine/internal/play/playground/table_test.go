@@ -50,7 +50,7 @@ type controlTable struct {
 }
 
 func readTable(t *testing.T) (table controlTable) {
-	data, _ := New()(nil, request{"describe": "controls"})
+	data, _ := New(nil)(nil, request{"describe": "controls"})
 	if err := json.Unmarshal(data, &table); err != nil {
 		t.Fatal(err)
 	}
@@ -81,7 +81,7 @@ func (table controlTable) editOf(name, setup string) request {
 func written(t *testing.T, edit request, commands []string) string {
 	r := maps.Clone(edit)
 	r["commands"] = "show " + strings.Join(commands, " ") // an empty list would allow all
-	data, _ := New()([]byte(r["setup"]), r)
+	data, _ := New(nil)([]byte(r["setup"]), r)
 	var answer struct{ Script string }
 	if err := json.Unmarshal(data, &answer); err != nil {
 		t.Fatal(err)

@@ -20,15 +20,16 @@ const lookAheadShare = 32
 
 var errWithLaterWaits = message{"with the waits that follow, {0}", "เมื่อรวม wait ที่ตามมาด้วย {0}"}
 
-// laterWaits is the time that a script lets pass after one of its waits.
-type laterWaits struct {
-	totalMs       int64
+// remainder is what follows one of a script's commands.
+type remainder struct {
+	commands      int
+	totalMs       int64 // that its waits let pass
 	undisturbedMs int64 // before the next command that can change the cluster
 }
 
 // foresight is what a session knows about the cost of the rest of its script.
 type foresight struct {
-	later map[*command]laterWaits
+	later map[int]remainder // by line
 
 	// The latest period without an event, and its operations. It may span several waits.
 	idleMs, idleOperations int64
@@ -45,11 +46,12 @@ func onlyObserves(c *command) bool {
 
 // Foresee tells the session which commands it is about to run.
 func (s *Session) Foresee(commands []*command) {
-	s.ahead.later = map[*command]laterWaits{}
-	var later laterWaits
+	s.ahead.later = make(map[int]remainder, len(commands))
+	var later remainder
 	for _, c := range slices.Backward(commands) {
+		s.ahead.later[c.Line] = later
+		later.commands++
 		if c.Name() == "wait" {
-			s.ahead.later[c] = later
 			later.totalMs += c.Get("DURATION").N
 			later.undisturbedMs += c.Get("DURATION").N
 		} else if !onlyObserves(c) {

@@ -22,6 +22,7 @@ func (s *kafkaMode) start() error {
 	s.kafka = kafka.New(s.config)
 	s.cluster = s.kafka.Cluster
 	s.eventLimit = s.scaled(maxEvents)
+	s.worksDuringWaits = true
 	return s.kafka.Start()
 }
 

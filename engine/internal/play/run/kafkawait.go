@@ -13,7 +13,7 @@ func (s *kafkaMode) canWait(c *command, _ *model.Log) *Error {
 	if err != nil || !s.looksAhead() {
 		return err
 	}
-	later := s.ahead.later[c]
+	later := s.ahead.later[c.Line]
 	// The loads count for one second less, because loadIn rounds each of several waits down.
 	laterLoadedMs := max(later.undisturbedMs-1000, 0)
 	err = s.needTime(c, ms+later.totalMs, ms+laterLoadedMs)
@@ -40,7 +40,7 @@ func (s *kafkaMode) waitWithinLimit(c *command) *Error {
 	meter := &waitMeter{
 		mode:    s,
 		endMs:   cluster.NowMs() + c.Get("DURATION").N,
-		laterMs: s.ahead.later[c].undisturbedMs,
+		laterMs: s.ahead.later[c.Line].undisturbedMs,
 	}
 	meter.startPeriod()
 
@@ -48,6 +48,7 @@ func (s *kafkaMode) waitWithinLimit(c *command) *Error {
 	timer = cluster.NewTimer(sim.TimeoutsTurn, func() error {
 		meter.endPeriod()
 		meter.startPeriod()
+		s.onLongWait()
 		timer.Set(cluster.NowMs() + quietMs)
 		return nil
 	})

@@ -41,6 +41,9 @@ type runner struct {
 	eventLimit int64 // 0 for none
 	ahead      foresight
 
+	worksDuringWaits bool   // so the simulated time says how far a script is
+	onLongWait       func() // called now and then during a wait, which may have no events
+
 	targets []*model.Log // what the running command acts on; none for config
 	last    results
 	revoked []event.MemberEvent // since the last poll or rebalance began

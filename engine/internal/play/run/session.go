@@ -36,11 +36,12 @@ const maxOperations = 50_000_000
 // grows past any limit.
 const yieldEvery = 16
 
-// Options control a run. See scenario.Options for the first five.
+// Options control a run. See scenario.Options for the first six.
 type Options struct {
 	Thai, JSON, Story bool
 	MaxBytes          int64
 	Goal              string
+	Monitor           Monitor
 
 	// Evidence adds the clients' logs, the tools' tables and the metrics to a story in Kafka mode.
 	Evidence bool
@@ -83,6 +84,7 @@ type Session struct {
 	rejected bool         // nothing has run, because of Errors
 	exceeded *Error       // the limit that has ended the session
 
+	progress    progress
 	beforeLast  senders // before the last command
 	hasRunLimit bool    // see WithinRunLimit
 
@@ -98,10 +100,11 @@ func New(o Options) *Session {
 	words := narration.Language{Thai: o.Thai}
 	s := &Session{options: o, Parser: syntax.NewParser(words)}
 	s.runner = runner{
-		language: language{words},
-		model:    model.New(),
-		given:    meta.Given{},
-		maxBytes: o.MaxBytes,
+		language:   language{words},
+		model:      model.New(),
+		given:      meta.Given{},
+		maxBytes:   o.MaxBytes,
+		onLongWait: s.reportProgress,
 		config: sim.Config{
 			NowMs:         sim.StartMs,
 			Observe:       s.observe,
@@ -213,6 +216,7 @@ func (s *Session) begin(c *command) {
 // finish runs a command whose step has begun.
 func (s *Session) finish(c *command, part story.Part) *Error {
 	s.misses = nil
+	s.beginProgress(c)
 	err := s.execute(c)
 	for _, m := range s.misses {
 		s.Errors = append(s.Errors,
@@ -231,6 +235,7 @@ func (s *Session) finish(c *command, part story.Part) *Error {
 		return exceeded
 	}
 	s.story.EndPart(part)
+	s.reportProgress()
 	return err
 }
 
@@ -276,6 +281,9 @@ func (s *Session) observe(e event.Event) {
 	}
 	if s.hasTooManyEvents() || s.hasRunLimit && s.isTooBusyToRun() {
 		s.cluster.Abandon()
+	}
+	if s.events%eventsPerCheck == 0 {
+		s.reportProgress()
 	}
 	s.story.Before(e)
 	s.model.Apply(e, s.story.LogObserver())

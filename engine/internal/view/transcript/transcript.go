@@ -124,6 +124,14 @@ func (w *Writer) End(ok, keep bool) (fits bool) {
 // Overflowed reports whether the step cannot fit, so that its command may as well stop.
 func (w *Writer) Overflowed() bool { return w != nil && w.step.overflow }
 
+// Size returns how much of its limit the output has used.
+func (w *Writer) Size() int64 {
+	if w == nil {
+		return 0
+	}
+	return int64(len(w.text) + len(w.steps) + max(len(w.step.text), w.step.foreseen))
+}
+
 // Text returns the transcript. It needs a Writer, as do Steps and LastStep.
 func (w *Writer) Text() string { return string(w.text) }
 
