@@ -26,6 +26,7 @@ declare const __KLOG_ASSETS__: {
   wasmSize: number;
   /** in hexadecimal; absent: whatever comes is taken */
   wasmSha256?: string;
+  savedWasm?: import("../runtime/internal.js").SavedModule;
 };
 
 /** The files beside the elements' scripts; "" for one that is not used, or not checked. */

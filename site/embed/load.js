@@ -75,7 +75,7 @@ async function resolveWasm({ wasm, wasmSize }) {
   if (bytesGiven) return { ...program, module: await compileGiven(bytesGiven) };
   if (isModule(wasm)) return { ...program, module: wasm };
   const url = absolute(wasm ?? __KLOG_ASSETS__.wasm, "wasm");
-  if (!url.startsWith("file:")) return { ...program, url };
+  if (!url.startsWith("file:")) return { ...program, url, saved: own?.savedWasm };
   const bytes = await readFile(url);
   if (bytes === null) return { ...program, url };
   if (bytes.length < size) {

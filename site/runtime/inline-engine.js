@@ -17,7 +17,7 @@ const MAX_MAIN_THREAD_STEPS = 20_000;
 /**
  * @typedef {object} InlineOptions
  * @property {typeof hostModule} hostModule a self-contained function that returns the host module
- * @property {Pick<Files, "wasm" | "wasmSize" | "wasmSha256" | "packed">} files
+ * @property {Pick<Files, "wasm" | "wasmSize" | "wasmSha256" | "savedWasm" | "packed">} files
  * @property {string} base absolute URL of the asset folder, with a trailing slash
  * @property {string | null} workerURL absolute URL of the worker script, tried first if it is
  *   same-origin; null to skip it
@@ -44,7 +44,8 @@ export function createEngine({
     fetchScript,
     createHost: hostModule().createHost,
     steps: MAX_MAIN_THREAD_STEPS,
-    program: { url, size: files.wasmSize, sha256: files.wasmSha256, module: null, fresh: false },
+    program: { url, size: files.wasmSize, sha256: files.wasmSha256, saved: files.savedWasm,
+      module: null, fresh: false },
     ...getModule && { getModule },
     timeoutMs, stallMs,
   });

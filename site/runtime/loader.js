@@ -31,12 +31,13 @@ const BUILDING_RETRY_MS = 500;
  * Returns the compiled module, downloading it at most once.
  *
  * Errors: a KlogError whose code classifies the failure; the signal's reason.
- * @param {WasmSource} program
+ * @param {WasmSource} wanted
  * @param {LoaderOptions} [options]
  * @returns {Promise<WebAssembly.Module>}
  */
-export async function loadModule(program, { onProgress, signal, stallMs = STALL_MS } = {}) {
-  if (program.module) return program.module;
+export async function loadModule(wanted, { onProgress, signal, stallMs = STALL_MS } = {}) {
+  if (wanted.module) return wanted.module;
+  const program = await preferSaved(wanted);
   const url = String(program.url);
   await checkWasmSupport(url);
   // With Subresource Integrity, the browser delivers no data until the download is complete.
@@ -49,6 +50,22 @@ export async function loadModule(program, { onProgress, signal, stallMs = STALL_
     throw error;
   } finally {
     stall.dispose();
+  }
+}
+
+/**
+ * Returns the module that the saved course has in place of this one, if the reader has saved it.
+ * @param {WasmSource} program
+ * @returns {Promise<WasmSource>}
+ */
+async function preferSaved(program) {
+  const { saved } = program;
+  if (!saved) return program;
+  try {
+    const url = new URL(saved.name, String(program.url)).href;
+    return await caches.match(url) ? { ...program, ...saved, url } : program;
+  } catch {
+    return program; // this context has no caches, or may not use them
   }
 }
 

@@ -65,7 +65,7 @@ func (b *builder) embed(worker []byte, client page.Client) {
 		ClusterIntegrity: integrityOf(cluster), ClusterPresets: client.ClusterPresets(),
 	}
 	entry := defines{"__KLOG_FILES__": files, "__KLOG_MESSAGES__": entryMessages(client.Messages)}
-	engine := b.engineAssets(files.Wasm, files.Worker)
+	engine := defines{"__KLOG_ASSETS__": b.engineAssets(files.Wasm, files.Worker)}
 	script := b.classic("embed/demo-classic.js", entry)
 	lazy := []string{"./" + viewsModule, "./" + clusterModule, "./" + packedModule}
 

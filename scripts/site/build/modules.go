@@ -61,8 +61,8 @@ func (b *builder) effort() lzma.Effort {
 	return lzma.Best
 }
 
-// compress packs the modules side by side. Only those in every saved course are worth the best
-// effort.
+// compress packs the modules side by side. Only the chapters' module and the one in a saved course
+// are worth the best effort.
 func (b *builder) compress() error {
 	saved := b.effort()
 	others := saved

@@ -43,6 +43,9 @@ func isSaved(name string) bool {
 			return false // hosts take such files for their own settings
 		}
 	}
+	if strings.HasPrefix(name, "assets/klog"+packedInfix) {
+		return false // the audit's module contains the chapters' engine, and stands in for it
+	}
 	isApart := strings.HasPrefix(name, downloadsDir) || strings.HasPrefix(name, embedDir) ||
 		strings.HasPrefix(name, runsDir)
 	return !isApart && name != "CNAME" && name != page.EmbedName

@@ -32,10 +32,11 @@ func listOf(t *testing.T, sw []byte) course {
 func sampleOutput() output.Files {
 	return output.Files{"index.html": []byte("<html " + page.NoCourseSize + ">"),
 		"en/index.html": []byte("<html " + page.NoCourseSize + ">"),
-		"404.html":      []byte("none"), "assets/klog.1.wasm": bytes.Repeat([]byte("w"), 3_210_000),
+		"404.html":      []byte("none"), "assets/audit.1.wasm": bytes.Repeat([]byte("w"), 3_210_000),
 		output.ManifestName: []byte("{}"), "_headers": []byte("/*"), ".nojekyll": nil,
 		"CNAME": []byte("x"), "downloads/kaen-log.zip": []byte("zip"), killSwitch: []byte("off"),
-		page.EmbedName: []byte("frame"), "embed/klog-demo.js": []byte("element")}
+		page.EmbedName: []byte("frame"), "embed/klog-demo.js": []byte("element"),
+		"assets/klog.lzma.1.wasm": []byte("the chapters' module")}
 }
 
 func TestTheServiceWorkerListsEveryFileThatPagesLeadTo(t *testing.T) {
@@ -55,7 +56,7 @@ func TestTheServiceWorkerListsEveryFileThatPagesLeadTo(t *testing.T) {
 		}
 		sum += int64(len(o[name]))
 	}
-	want := []string{"404.html", "assets/klog.1.wasm", "en/index.html", "index.html"}
+	want := []string{"404.html", "assets/audit.1.wasm", "en/index.html", "index.html"}
 	if !slices.Equal(names, want) {
 		t.Errorf("it lists %q, want %q", names, want)
 	}
@@ -86,13 +87,13 @@ func TestTheServiceWorkerChangesWithEveryFile(t *testing.T) {
 		}
 	}
 	for what, edit := range map[string]func(output.Files){
-		"a byte of the program": func(o output.Files) { o["assets/klog.1.wasm"][17]++ },
+		"a byte of the program": func(o output.Files) { o["assets/audit.1.wasm"][17]++ },
 		"a word of a page":      func(o output.Files) { o["index.html"] = []byte("other") },
 		"a file more":           func(o output.Files) { o["new.html"] = nil },
 		"a file less":           func(o output.Files) { delete(o, "404.html") },
 		"a name": func(o output.Files) {
-			o["assets/klog.2.wasm"] = o["assets/klog.1.wasm"]
-			delete(o, "assets/klog.1.wasm")
+			o["assets/audit.2.wasm"] = o["assets/audit.1.wasm"]
+			delete(o, "assets/audit.1.wasm")
 		},
 	} {
 		if other, b := made(edit, "code()"); other == first || b == build {
@@ -109,7 +110,7 @@ func TestOnlyLanguagesAndTheModulesOfOnePageAreOptional(t *testing.T) {
 		"index.html": "th", "assets/page.th.1.js": "th", "en/index.html": "en",
 		"assets/search.en.1.js": "en", "en/manifest.webmanifest": "en",
 		"assets/inspector.lzma.1.wasm": "inspector", "assets/http.lzma.1.wasm": "http",
-		"404.html": "", "assets/klog.lzma.1.wasm": "", "assets/page.1.css": "",
+		"404.html": "", "assets/audit.lzma.1.wasm": "", "assets/page.1.css": "",
 		"assets/inspector-worker.1.js": "", // it must run, to say that its module is not saved
 	} {
 		if got := partOf(name); got != want {

@@ -3,6 +3,7 @@ package build
 import (
 	"errors"
 	"maps"
+	"path"
 	"strconv"
 	"strings"
 
@@ -58,10 +59,14 @@ func (b *builder) moduleAssets() error {
 	b.assets.HTTPDownloadMB = b.module("http-", "http", b.edgeWasm, b.httpWorker())
 	b.module("inspector-", "inspector", b.inspectorWasm, b.classic(inspectorWorker, nil))
 	b.assets.AuditData = b.engineData("audit", b.auditWasm, worker)
+	data["saved-wasm"] = path.Base(b.assets.AuditData["wasm"])
+	data["saved-size"] = b.assets.AuditData["size"]
 	data["build"] = output.Hash([]byte(strings.Join(b.out.Names(), " "))) // hashed names, so far
 
-	b.record(b.out.Add("klog.mjs", b.esm("embed/klog.js",
-		b.engineAssets(data["wasm"], data["worker"]))))
+	assets := b.engineAssets(data["wasm"], data["worker"])
+	assets["savedWasm"] = map[string]any{"name": data["saved-wasm"], "size": len(b.auditWasm.packed),
+		"sha256": b.assets.AuditData["sha256"]}
+	b.record(b.out.Add("klog.mjs", b.esm("embed/klog.js", defines{"__KLOG_ASSETS__": assets})))
 	b.embed(worker, b.client)
 	return b.err
 }
@@ -99,9 +104,9 @@ func (b *builder) engineData(name string, wasm wasmModule, worker []byte) map[st
 }
 
 // engineAssets tells klog.mjs where its files are.
-func (b *builder) engineAssets(wasm, worker string) defines {
-	return defines{"__KLOG_ASSETS__": map[string]any{"worker": worker, "wasm": wasm,
-		"wasmSize": len(b.lessonWasm.packed), "wasmSha256": output.SHA256(b.lessonWasm.packed)}}
+func (b *builder) engineAssets(wasm, worker string) map[string]any {
+	return map[string]any{"worker": worker, "wasm": wasm,
+		"wasmSize": len(b.lessonWasm.packed), "wasmSha256": output.SHA256(b.lessonWasm.packed)}
 }
 
 // The methods below keep their first error in b.err, so that a step can check once.

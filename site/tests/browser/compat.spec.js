@@ -6,12 +6,13 @@ import { expect } from "@playwright/test";
 import {
   guessesOn, lessonsOn, openPlace, pagesWithGuesses, restoreStorage, settingsLinkOn,
 } from "../support/compat.js";
-import { built, marked } from "../support/deploy.js";
+import { built, courseOf, marked, savedOf } from "../support/deploy.js";
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
-import { PARTS, cachesOf, footOf, isSaved, test } from "../support/offline.js";
+import { PARTS, cachesOf, footOf, isSaved, keptBytes, test } from "../support/offline.js";
 import { openLesson, openPlayground, playgroundOf } from "../support/playground.js";
 import { recorded } from "../support/releases.js";
+import { runDemos } from "../support/use.js";
 
 for (const { release, text: json } of recorded("local-storage.json")) {
   const tag = release === "v1" ? "@smoke" : [];
@@ -211,9 +212,16 @@ test("the playground accepts every released control, view and preset", async ({ 
   }
 });
 
+/** Lists that module for the service worker, as up to v5. marked() adds its size and hash. */
+function withChaptersModuleSaved(build) {
+  const { files } = courseOf(build);
+  files.push([[...build.keys()].find((path) => path.startsWith("assets/klog.lzma."))]);
+  return build.set("sw.js", Buffer.from(`const __COURSE__ = ${JSON.stringify({ files })};\n`));
+}
+
 for (const { release, text: worker } of recorded("sw.js.txt")) {
   test(`a course saved by the service worker of ${release} updates`, async ({ page, server }) => {
-    const old = marked(built(), "old build");
+    const old = marked(withChaptersModuleSaved(built()), "old build");
     const [fileList] = String(old.get("sw.js")).split("\n");
     old.set("sw.js", Buffer.from(`${fileList}\n${worker}`));
     server.deploy("/", old);
@@ -239,5 +247,8 @@ for (const { release, text: worker } of recorded("sw.js.txt")) {
     await expect(page.getByText("old build")).toBeHidden();
     await isSaved(page, "en", built(), parts);
     await expect.poll(countCaches).toBe(1);
+    expect(await keptBytes(page)).toBe(savedOf(built(), parts).bytes);
+    await page.goto(`${server.origin}/en/demos.html`);
+    await runDemos(page, "en");
   });
 }

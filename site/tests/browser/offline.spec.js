@@ -64,6 +64,21 @@ test("the playground runs and keeps the reader's script without a server",
     await expect(script).toHaveValue(work);
   });
 
+test("the one saved module serves the demos, the audit and klog.mjs", async ({ page, server }) => {
+  const modules = savedOf(built(), ["en"]).files.filter(([path]) => path.endsWith(".wasm"));
+  expect(modules).toHaveLength(1);
+  await save(page, `${server.origin}/en/glossary.html`, "en"); // which does not load the engine
+  await server.goDown();
+  await page.goto(`${server.origin}/en/demos.html`);
+  await runDemos(page, "en");
+  expect(await page.evaluate(async () => {
+    const { loadKlog } = await import("/klog.mjs");
+    return (await (await loadKlog()).run("recovery-demo")).text;
+  })).toBe(golden);
+  await page.goto(`${server.origin}/en/check.html`);
+  await expect(page.locator(".finished.is-current")).toBeVisible();
+});
+
 test("what is left out says so offline, and works once it is added", async ({ page, server }) => {
   const { hex } = JSON.parse(readFileSync(new URL("../fixtures/dumps.json", import.meta.url)))
     .find(({ story }) => story === "Kafka's own");
@@ -112,7 +127,8 @@ test("the button says the size, the line how it goes, and that it is whole",
     await isSaved(page, lang, build);
     await expect(foot.remove).toBeFocused();
     const asked = new Set(server.requests.map((path) => path.replace(/\/$/, "/index.html")));
-    expect([...asked].filter((path) => !/^\/(sw\.js|assets\/runs\/)/.test(path)).sort())
+    const unsaved = /^\/(sw\.js|assets\/runs\/|assets\/klog\.lzma\.)/;
+    expect([...asked].filter((path) => !unsaved.test(path)).sort())
       .toEqual(files.map(([path]) => `/${path}`).sort());
     expect(Object.values(await cachesOf(page)).sort((a, b) => a - b)).toEqual(
       [2, files.length + 1]);
