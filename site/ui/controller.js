@@ -129,20 +129,12 @@ export class Controller {
    */
   call(signal) {
     const { t, onProgress, notice } = this.hooks;
-    let shownWarning = "";
     return {
       signal,
       onPhase: (phase) => {
         if (signal.aborted) return;
         if (phase === "running") this.set(phase, t("run.running"), notice?.());
         else this.set("loading", t(`run.${phase}`));
-      },
-      monitor: ({ line, warning }) => {
-        // The status is announced, so it does not change with every line.
-        if (signal.aborted || warning === shownWarning) return;
-        shownWarning = warning;
-        const status = warning ? t("play.error", { line, message: warning }) : t("run.running");
-        this.set("running", status, this.alert);
       },
       onProgress: (progress) => {
         if (signal.aborted) return;

@@ -21,10 +21,7 @@ export interface Outcome {
   words: string;
 }
 
-export type Call = CallOptions & {
-  signal: AbortSignal;
-  monitor?: import("../runtime/internal.js").Monitor;
-};
+export type Call = CallOptions & { signal: AbortSignal };
 
 /** What the course's pages tell their elements. */
 export interface Course {

@@ -24,6 +24,7 @@ var errWithLaterWaits = message{"with the waits that follow, {0}", "เมื่
 type remainder struct {
 	commands      int
 	totalMs       int64 // that its waits let pass
+	sameLoadMs    int64 // before the next load command
 	undisturbedMs int64 // before the next command that can change the cluster
 }
 
@@ -51,8 +52,12 @@ func (s *Session) Foresee(commands []*command) {
 	for _, c := range slices.Backward(commands) {
 		s.ahead.later[c.Line] = later
 		later.commands++
+		if c.Name() == "load" {
+			later.sameLoadMs = 0
+		}
 		if c.Name() == "wait" {
 			later.totalMs += c.Get("DURATION").N
+			later.sameLoadMs += c.Get("DURATION").N
 			later.undisturbedMs += c.Get("DURATION").N
 		} else if !onlyObserves(c) {
 			later.undisturbedMs = 0

@@ -136,8 +136,8 @@ func (s *Session) warning(now usage) string {
 }
 
 // forecast returns the share of a limit that the script will use. The average rate so far counts
-// for the whole script, which suits one that repeats its commands. The latest rate counts only for
-// as long as the cluster is left to itself.
+// for the whole script, which suits one that repeats its commands. The latest rate of a cluster that
+// was left to itself counts until the load changes, since other commands may not end a loop.
 func (s *Session) forecast(now usage, limit int) float64 {
 	used := now.shares[limit]
 	byCommands, byTime := s.done(now)
@@ -147,7 +147,7 @@ func (s *Session) forecast(now usage, limit int) float64 {
 	if now.changes != p.reported.changes {
 		return onAverage
 	}
-	leftMs := p.endMs - now.elapsedMs + s.ahead.later[p.command.Line].undisturbedMs
+	leftMs := p.endMs - now.elapsedMs + s.ahead.later[p.command.Line].sameLoadMs
 	periodsLeft := shareOf(leftMs, now.elapsedMs-p.reported.elapsedMs)
 	return max(onAverage, used+periodsLeft*(used-p.reported.shares[limit]))
 }

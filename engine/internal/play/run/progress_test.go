@@ -37,6 +37,7 @@ func TestASteadyLoopGetsAWarningLongBeforeItsRefusal(t *testing.T) {
 	for name, c := range map[string]struct{ script, limit string }{
 		"one wait":          {stuckConsumer + "wait 7d\n", "events"},
 		"many waits":        {stuckConsumer + strings.Repeat("wait 10m\n", 1000), "events"},
+		"no cure":           {stuckConsumer + "wait 20m\nheal\nsend tea\nwait 7d\n", "events"},
 		"repeated commands": {stuckConsumer + strings.Repeat("heal\nwait 5m\n", 1000), "events"},
 		"step mode":         {"send a b c d e f\n" + strings.Repeat("show batch 0\n", 9000), "output"},
 	} {
@@ -55,7 +56,7 @@ func TestASteadyLoopGetsAWarningLongBeforeItsRefusal(t *testing.T) {
 func TestAScriptThatFitsGetsProgressAndNoWarning(t *testing.T) {
 	for name, script := range map[string]string{
 		"a short loop":       stuckConsumer + "wait 20m\n",
-		"a loop that ends":   stuckConsumer + "wait 20m\nkill ann\nwait 6h\n",
+		"a loop that ends":   stuckConsumer + "wait 20m\nkill ann\nwait 10m\n",
 		"a burst, then rest": "config mode=kafka\nload 30/s\nwait 10s\nload 0\nwait 1h\n",
 		"step mode":          strings.Repeat("send tea\n", 500),
 		"waits at the end": strings.Repeat("send tea\n", 400) + "wait 1s\n" +
