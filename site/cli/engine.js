@@ -29,7 +29,7 @@ export function startEngine() {
       runtime ??= createGoRuntime(await WebAssembly.compile(readExport("wasm")), makeGo);
       const start = performance.now();
       const line = new ProgressLine(process.stderr, () => performance.now() - start);
-      const answer = await runtime.call(method, args, (progress) => line.show(progress))
+      const answer = await runtime.call(method, args, { monitor: line.show.bind(line) })
         .finally(() => line.erase());
       return { ...answer, elapsedMs: performance.now() - start };
     },

@@ -17,7 +17,8 @@ import { createGoGlobal } from "./go-global.js";
 /**
  * @typedef {object} Runtime
  * @property {() => Promise<string>} start starts an instance if needed; returns its version
- * @property {(method: Method, args: unknown[], monitor?: Monitor) => Promise<RawAnswer>} call
+ * @property {(method: Method, args: unknown[], options?: { monitor?: Monitor })
+ *   => Promise<RawAnswer>} call
  * @property {() => void} stop releases the instance and its memory
  */
 
@@ -42,7 +43,7 @@ export function createGoRuntime(module, makeGo, steps = 0) {
     async start() {
       return (await ensureRunning()).exports.version;
     },
-    async call(method, args, monitor) {
+    async call(method, args, { monitor } = {}) {
       const instance = await ensureRunning();
       instance.exports.monitor = (line, done, warning) => monitor?.({ line, done, warning });
       /** @type {Promise<RawAnswer>} */

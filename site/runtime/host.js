@@ -74,7 +74,7 @@ export function createHostFor(post, createRuntime, load) {
     try {
       if (!runtime) throw klogError("ended", "the engine has not been started");
       const answer = await runtime.call(method, args,
-        (progress) => post({ type: "script-progress", ...progress }));
+        { monitor: (progress) => post({ type: "script-progress", ...progress }) });
       const elapsedMs = performance.now() - startTime;
       const transfer = [answer.bytes.buffer];
       if (typeof answer.json !== "string") transfer.push(answer.json.buffer);

@@ -11,7 +11,7 @@ import { callUserCode } from "./arguments.js";
 export class ProgressReporter {
   /** @param {CallOptions & { monitor?: import("./internal.js").Monitor }} call */
   constructor({ onPhase, onProgress, monitor }) {
-    /** only the elements pass this one */
+    /** only a playground passes this one */
     this.monitor = monitor;
     /** @private */
     this.onPhase = onPhase;

@@ -36,6 +36,8 @@ export class Controller {
     /** @type {State} */
     this.state = "idle";
     this.status = "";
+    /** whether the status is a warning about the running script */
+    this.isWarning = false;
     /** @type {Child} */
     this.alert = "";
     /** @private @type {AbortController | null} */
@@ -85,7 +87,7 @@ export class Controller {
    * @param {Child} [alert]
    */
   set(state, status = "", alert = "") {
-    Object.assign(this, { state, status, alert });
+    Object.assign(this, { state, status, alert, isWarning: false });
     this.hooks.onChange();
   }
 
@@ -96,6 +98,24 @@ export class Controller {
     const status = onError?.(error);
     if (status) this.set("failed", status);
     if (!isKlogError(error)) reportError(error); // a bug, which belongs in the console
+  }
+
+  /**
+   * Returns a monitor that shows a script's warning as the status of the current task.
+   * @param {AbortSignal} signal of that task
+   * @returns {import("../runtime/internal.js").Monitor}
+   */
+  monitor(signal) {
+    const { t } = this.hooks;
+    let shown = "";
+    return ({ line, warning }) => {
+      // The status is announced, so it does not change with every line.
+      if (signal !== this.abort?.signal || warning === shown) return;
+      shown = warning;
+      this.isWarning = warning !== "";
+      this.status = warning ? t("play.error", { line, message: warning }) : t("run.running");
+      this.hooks.onChange();
+    };
   }
 
   /** @private */

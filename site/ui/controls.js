@@ -108,15 +108,15 @@ export function stopButton(controller, isShown = controller.isBusy,
 }
 
 /**
- * The status line and the alert. Progress is shown but not announced.
- * @param {Pick<Controller, "state" | "status" | "alert">} controller
+ * The status line and the alert. Progress is shown but not announced, unlike a warning.
+ * @param {Pick<Controller, "state" | "status" | "alert"> & { isWarning?: boolean }} controller
  */
-export function statusLine({ state, status, alert }, hint = "") {
-  const isBusy = state === "loading" || state === "running";
+export function statusLine({ state, status, alert, isWarning }, hint = "") {
+  const isBusy = (state === "loading" || state === "running") && !isWarning;
   return [
     h("p", { part: "status", class: "status", "data-state": state },
       h("span", { class: isBusy && "busy" }, isBusy ? status : state === "idle" && hint),
-      h("span", { role: "status" }, !isBusy && status)),
+      h("span", { role: "status", class: isWarning && "busy" }, !isBusy && status)),
     h("div", { part: "alert", class: "alert", role: "alert", hidden: !alert }, alert),
   ];
 }

@@ -272,9 +272,9 @@ export class Layout {
 
   verdict(idle = "") {
     const { status, playground: { context: { controller, hint }, source } } = this;
-    const { state, alert } = controller;
+    const { state, alert, isWarning } = controller;
     return h("div", { class: source?.goal ? "feedback of-goal" : "feedback" },
-      statusLine({ state, status, alert }, hint() || idle),
+      statusLine({ state, status, alert, isWarning }, hint() || idle),
       this.playground.exercise.onwardView(),
       stopButton(controller, controller.isBusy && !this.playground.cluster?.runner.isRunning));
   }

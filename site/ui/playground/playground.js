@@ -325,11 +325,12 @@ export class Playground {
    * @param {Call} call
    */
   call(edit, call, script = this.script) {
-    const { engine, lang } = this.context;
+    const { engine, lang, controller } = this.context;
+    const monitored = { ...call, monitor: controller.monitor(call.signal) };
     const { goal = "", setup = "", commands = "" } = this.source ?? {};
     const reply = callPlayground(engine, script, { ...edit, lang, goal, setup, commands,
       everyStep: this.isGuided && !edit, newest: this.shows("batch"),
-      ...this.shows("evidence") && { evidence: true } }, call);
+      ...this.shows("evidence") && { evidence: true } }, monitored);
     const isAwaited = edit || script !== this.shown?.script;
     if (isAwaited) this.cluster?.player.headlineRow.waitFor(reply, edit?.edit === "run");
     return reply;
