@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 
 import { expect } from "@playwright/test";
 
+import { PASTE, openAudit } from "../support/audit.js";
 import { built, courseOf, savedOf } from "../support/deploy.js";
 import { languages } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
@@ -75,8 +76,9 @@ test("the one saved module serves the demos, the audit and klog.mjs", async ({ p
     const { loadKlog } = await import("/klog.mjs");
     return (await (await loadKlog()).run("recovery-demo")).text;
   })).toBe(golden);
-  await page.goto(`${server.origin}/en/check.html`);
-  await expect(page.locator(".finished.is-current")).toBeVisible();
+  const audit = await openAudit(page, `${server.origin}/en/check.html`);
+  await audit.paste.fill(PASTE);
+  await expect(audit.fix).toBeVisible();
 });
 
 test("what is left out says so offline, and works once it is added", async ({ page, server }) => {

@@ -9,8 +9,8 @@ import { text } from "../support/messages.js";
 import { empty, half, html, serve } from "../support/server.js";
 
 const faults = [
-  ["HTML in place of the wasm module", /klog\.[^/]*\.wasm$/, html, "html"],
-  ["half of the wasm module", /klog\.[^/]*\.wasm$/, half, "cut-short"],
+  ["HTML in place of the wasm module", /audit\.[^/]*\.wasm$/, html, "html"],
+  ["half of the wasm module", /audit\.[^/]*\.wasm$/, half, "cut-short"],
   ["an empty script", /\/worker\.[^/]*\.js$/, empty, "empty"],
   ["a page of another build", /recovery\.html$/,
     (answer) => ({ ...answer, body: Buffer.concat([answer.body, Buffer.from("<!-- other -->")]) }),
