@@ -116,7 +116,7 @@ export function statusLine({ state, status, alert, isWarning }, hint = "") {
   return [
     h("p", { part: "status", class: "status", "data-state": state },
       h("span", { class: isBusy && "busy" }, isBusy ? status : state === "idle" && hint),
-      h("span", { role: "status", class: isWarning && "busy" }, !isBusy && status)),
+      h("span", { role: "status", class: isWarning && "limit-warning" }, !isBusy && status)),
     h("div", { part: "alert", class: "alert", role: "alert", hidden: !alert }, alert),
   ];
 }
