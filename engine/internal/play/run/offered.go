@@ -42,7 +42,8 @@ func (s *Session) commandsJSON() (all jsonenc.Array) {
 		lines, actors := s.forActors(template)
 		hasPartitions := s.model.IsPartitioned() && syntax.TakesPartition(template)
 		for i, line := range lines {
-			if try(line, actors[i], nil); !hasPartitions {
+			try(line, actors[i], nil)
+			if !hasPartitions {
 				continue
 			}
 			for _, p := range s.model.Partitions {

@@ -136,8 +136,8 @@ func (s *Session) warning(now usage) string {
 }
 
 // forecast returns the share of a limit that the script will use. The average rate so far counts
-// for the whole script, which suits one that repeats its commands. The latest rate of a cluster that
-// was left to itself counts until the load changes, since other commands may not end a loop.
+// for the whole script, which suits one that repeats its commands. The latest rate of a cluster
+// left to itself counts until the load changes, since other commands may not end a loop.
 func (s *Session) forecast(now usage, limit int) float64 {
 	used := now.shares[limit]
 	byCommands, byTime := s.done(now)
