@@ -72,7 +72,7 @@ export function startPage({ tools = [], single } = {}) {
   }
   start(root.href, {
     files: { ...setup.files, wasm: data.wasm ?? "", wasmSize: Number(data.size ?? 0),
-      savedWasm: data.savedWasm ? { name: data.savedWasm, size: Number(data.savedSize) }
+      savedWasm: data.savedWasm ? { path: data.savedWasm, size: Number(data.savedSize) }
         : undefined,
       worker: data.worker ?? "", packed: data.packed ?? "" },
     stallMs: Number(data.stallMs ?? setup.stallMs),

@@ -40,8 +40,8 @@ export interface Files {
 
 /** The audit's module, which contains the chapters' engine. A saved course has only this one. */
 export interface SavedModule {
-  /** of its file, which is beside the chapters' module */
-  name: string;
+  /** from the site's root; the file is beside the chapters' module */
+  path: string;
   size: number;
   sha256?: string;
 }

@@ -62,7 +62,8 @@ async function preferSaved(program) {
   const { saved } = program;
   if (!saved) return program;
   try {
-    const url = new URL(saved.name, String(program.url)).href;
+    const fileName = saved.path.replace(/.*\//, "");
+    const url = new URL(fileName, String(program.url)).href;
     return await caches.match(url) ? { ...program, ...saved, url } : program;
   } catch {
     return program; // this context has no caches, or may not use them

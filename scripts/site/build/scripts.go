@@ -3,7 +3,6 @@ package build
 import (
 	"errors"
 	"maps"
-	"path"
 	"strconv"
 	"strings"
 
@@ -59,12 +58,12 @@ func (b *builder) moduleAssets() error {
 	b.assets.HTTPDownloadMB = b.module("http-", "http", b.edgeWasm, b.httpWorker())
 	b.module("inspector-", "inspector", b.inspectorWasm, b.classic(inspectorWorker, nil))
 	b.assets.AuditData = b.engineData("audit", b.auditWasm, worker)
-	data["saved-wasm"] = path.Base(b.assets.AuditData["wasm"])
+	data["saved-wasm"] = b.assets.AuditData["wasm"]
 	data["saved-size"] = b.assets.AuditData["size"]
 	data["build"] = output.Hash([]byte(strings.Join(b.out.Names(), " "))) // hashed names, so far
 
 	assets := b.engineAssets(data["wasm"], data["worker"])
-	assets["savedWasm"] = map[string]any{"name": data["saved-wasm"], "size": len(b.auditWasm.packed),
+	assets["savedWasm"] = map[string]any{"path": data["saved-wasm"], "size": len(b.auditWasm.packed),
 		"sha256": b.assets.AuditData["sha256"]}
 	b.record(b.out.Add("klog.mjs", b.esm("embed/klog.js", defines{"__KLOG_ASSETS__": assets})))
 	b.embed(worker, b.client)
