@@ -1,10 +1,13 @@
 // A minimal W3C WebDriver client for WebKitGTK, which Playwright cannot drive.
 
 import { spawn } from "node:child_process";
+import { setTimeout as delay } from "node:timers/promises";
 
 import { expect } from "@playwright/test";
 
 import { freePort } from "../support/free-port.js";
+
+const AT_REST_MS = 300;
 
 /** Waits until an assertion passes. */
 const eventually = (assertion) => expect(assertion).toPass({ timeout: 60_000 });
@@ -49,12 +52,24 @@ export async function startBrowser(t) {
     return Object.values(element)[0];
   }
 
+  /** Waits until a button stands still. It moves while the lessons around it are being drawn. */
+  async function findAtRest(scope, name) {
+    let button;
+    await eventually(async () => {
+      button = await find(scope, "button", name);
+      const place = await send("GET", `/element/${button}/rect`);
+      await delay(AT_REST_MS);
+      expect(await send("GET", `/element/${button}/rect`)).toEqual(place);
+    });
+    return button;
+  }
+
   return {
     goto: (url) => send("POST", "/url", { url }),
     evaluate: (expression) =>
       send("POST", "/execute/sync", { script: `return ${expression};`, args: [] }),
     press: async (scope, name) =>
-      send("POST", `/element/${await find(scope, "button", name)}/click`, {}),
+      send("POST", `/element/${await findAtRest(scope, name)}/click`, {}),
     expectText: find,
     expectStatus: (scope, text) => find(scope, "[role=status]", text),
   };
