@@ -2,16 +2,16 @@
 // A press takes the place of some lines of the solution if the rest of it still meets the goal.
 
 import { callOutline, callPlay, callPlayground } from "../runtime/calls.js";
-import { Recording } from "../ui/player/recording.js";
 import {
   commandsOf, controlNames, controlOf, givesWayToSettings, hasChoice, isReadOnlyStep, nameOfStep,
-} from "../ui/playground/control-table.js";
-import { namesIn } from "../ui/playground/lesson.js";
+} from "../ui/control-table.js";
+import { Recording } from "../ui/player/recording.js";
+import { namesIn } from "../ui/source/lesson.js";
 import { lineAt } from "./page.js";
 import { pressesOf, takesText } from "./presses.js";
 
 /** @import { PlaygroundAnswer, PlaygroundEdit } from "../runtime/internal.js" */
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Source } from "../ui/source/source.js" */
 /** @import { Context } from "./check.js" */
 /** @import { Places } from "./places.js" */
 /** @import { Typed } from "./presses.js" */

@@ -1,11 +1,11 @@
 // Warns of a lesson whose scripts play, but which a reader cannot use as its author meant.
 
-import { controlOf } from "../ui/playground/control-table.js";
-import { namesIn } from "../ui/playground/lesson.js";
+import { controlOf } from "../ui/control-table.js";
+import { namesIn } from "../ui/source/lesson.js";
 import { descendants } from "./html.js";
 
 /** @import { Outline } from "../runtime/internal.js" */
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Source } from "../ui/source/source.js" */
 /** @import { Node } from "./html.js" */
 /** @typedef {{ part: string, text: string, message: string }} Warning `text` is in the part */
 

@@ -1,6 +1,6 @@
 // Checks the markup of guesses. steps.js plays them.
 
-import { textOf } from "../ui/playground/lesson.js";
+import { textOf } from "../ui/source/lesson.js";
 import { descendants } from "./html.js";
 
 /** @import { Node } from "./html.js" */

@@ -4,7 +4,7 @@ import { decodeText, readBytes } from "./files.js";
 import { descendants } from "./html.js";
 import { lineAt } from "./page.js";
 
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Source } from "../ui/source/source.js" */
 /** @import { Page } from "./check.js" */
 /** @import { Node } from "./html.js" */
 /** @import { Place } from "./report.js" */

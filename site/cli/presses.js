@@ -1,6 +1,6 @@
 // The edits that a reader can ask of the engine with a lesson's controls.
 
-import { choicesOf, controlOf, initialFields } from "../ui/playground/control-table.js";
+import { choicesOf, controlOf, initialFields } from "../ui/control-table.js";
 
 /** @import { PlaygroundAnswer, PlaygroundEdit } from "../runtime/internal.js" */
 /** @typedef {{ controls: string[], views: string[] }} Offer */

@@ -6,7 +6,7 @@ import { OperatorOverview } from "../ui/incident/picture.js";
 import { callReplay } from "../ui/incident/replay.js";
 import { Recording } from "../ui/player/recording.js";
 import { WIDTH, fileOf } from "../ui/player/svg-export.js";
-import { textOf } from "../ui/playground/lesson.js";
+import { textOf } from "../ui/source/lesson.js";
 import { rect } from "../ui/stage/shapes.js";
 import { useEstimate } from "../ui/stage/text.js";
 import { estimateWidth } from "./render-font.js";
@@ -14,7 +14,7 @@ import { estimateWidth } from "./render-font.js";
 /** @import { Caller } from "../runtime/calls.js" */
 /** @import { VNode } from "../ui/dom.js" */
 /** @import { IncidentSource } from "../ui/incident/markup.js" */
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Source } from "../ui/source/source.js" */
 
 /**
  * Returns the text of an SVG file.

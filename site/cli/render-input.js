@@ -4,14 +4,14 @@ import { existsSync } from "node:fs";
 
 import { translator } from "../ui/i18n.js";
 import { incidentMistake, readIncident } from "../ui/incident/markup.js";
-import { sourceOf } from "../ui/playground/source.js";
+import { sourceOf } from "../ui/source/source.js";
 import { whyUnknown } from "./elements.js";
 import { CHECKED, decodeText, fileAt, readBytes, reasonOf } from "./files.js";
 import { formatOf } from "./formats.js";
 import { findLessons, lineAt } from "./page.js";
 import { Places } from "./places.js";
 
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Source } from "../ui/source/source.js" */
 /** @import { Lang } from "../ui/types.js" */
 /** @import { Node } from "./html.js" */
 /** @import { Place } from "./report.js" */

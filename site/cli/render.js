@@ -5,16 +5,16 @@ import { parseArgs } from "node:util";
 
 import { callPlay } from "../runtime/calls.js";
 import tokens from "../ui/css/tokens.css";
+import { boundsOf, commandsIn } from "../ui/guide/author-guide.js";
 import { loadAll } from "../ui/lazy.js";
 import { Recording } from "../ui/player/recording.js";
-import { boundsOf, commandsIn } from "../ui/playground/steps.js";
 import { incidentFile } from "./render-incident.js";
 import { UsageError, readInput } from "./render-input.js";
 import { pictureOf, themeOf } from "./render-picture.js";
 
 /** @import { PlayStep } from "../embed/klog.mjs" */
 /** @import { Caller } from "../runtime/calls.js" */
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Source } from "../ui/source/source.js" */
 
 const USAGE = "usage: kaen-log render FILE [--step N] [--view stage|timeline] [--lang en|th]\n";
 const HELP = `${USAGE}

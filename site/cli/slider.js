@@ -2,16 +2,16 @@
 
 import { callCheck, callPlay } from "../runtime/calls.js";
 import { keyEventOf } from "../ui/player/key-event.js";
-import { dedent, textOf } from "../ui/playground/lesson.js";
-import { valuesOfNote } from "../ui/playground/slider-markup.js";
-import { expandLines } from "../ui/playground/slider-notation.js";
+import { dedent, textOf } from "../ui/source/lesson.js";
+import { valuesOfNote } from "../ui/source/slider-markup.js";
+import { expandLines } from "../ui/source/slider-notation.js";
 import { descendants } from "./html.js";
 import { suggestion } from "./scripts.js";
 import { clusterErrors } from "./steps.js";
 
 /** @import { PlayResult } from "../embed/klog.mjs" */
-/** @import { SliderPlan } from "../ui/playground/slider.js" */
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { SliderPlan } from "../ui/guide/slider.js" */
+/** @import { Source } from "../ui/source/source.js" */
 /** @import { Context } from "./check.js" */
 /** @import { Node } from "./html.js" */
 /** @import { Places } from "./places.js" */

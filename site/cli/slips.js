@@ -1,14 +1,14 @@
 // Warns of what a lesson accepts, but takes in another way than its author meant.
 
 import { callPlay } from "../runtime/calls.js";
+import { commandsOf, startsClient } from "../ui/control-table.js";
 import { Recording } from "../ui/player/recording.js";
-import { commandsOf, startsClient } from "../ui/playground/control-table.js";
-import { namesIn } from "../ui/playground/lesson.js";
+import { namesIn } from "../ui/source/lesson.js";
 import { descendants } from "./html.js";
 import { lineAt } from "./page.js";
 import { rendersMarkdown } from "./pitfalls.js";
 
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Source } from "../ui/source/source.js" */
 /** @import { Context, Page } from "./check.js" */
 /** @import { Node } from "./html.js" */
 /** @import { Places } from "./places.js" */

@@ -7,7 +7,7 @@ import { lineAt } from "./page.js";
 import { hasExpect, suggestion } from "./scripts.js";
 
 /** @import { PlayResult, Story } from "../embed/klog.mjs" */
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Source } from "../ui/source/source.js" */
 /** @import { Context } from "./check.js" */
 /** @import { Places } from "./places.js" */
 

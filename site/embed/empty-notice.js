@@ -1,14 +1,14 @@
 // Says why an author's playground has nothing in it. It is a notice and no error, since the page's
 // own script may yet fill the element or run it. The course's build rules all of this out.
 
+import { commandsOf, controlNames, isSwitch } from "../ui/control-table.js";
 import { h } from "../ui/dom.js";
-import { commandsOf, controlNames, isSwitch } from "../ui/playground/control-table.js";
-import { namesIn } from "../ui/playground/lesson.js";
 import { Playground } from "../ui/playground/playground.js";
+import { namesIn } from "../ui/source/lesson.js";
 import { SWEEPS } from "../ui/sweeps/sweeps.js";
 
 /** @import { ControlState, PlaygroundAnswer } from "../runtime/internal.js" */
-/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Source } from "../ui/source/source.js" */
 /** @import { Call } from "../ui/types.js" */
 
 const PARTS = "[slot=step][data-run], :is(pre, script):is([slot=setup], [slot=goal])";

@@ -1,6 +1,6 @@
 // What an element with the cluster view loads in place of klog-views.mjs.
 
-import { withCluster } from "../ui/cluster/views.js";
+import { withCluster } from "../ui/cluster-views.js";
 import { withIncident } from "../ui/incident/views.js";
 import { views as others } from "./klog-views.mjs";
 

@@ -21,21 +21,21 @@ export async function loadViewsOf(host) {
   }
   if (isIncident(host)) {
     const [{ withCluster }, { withIncident }] = await Promise.all([
-      import("../ui/cluster/views.js"),
+      import("../ui/cluster-views.js"),
       import("../ui/incident/views.js"),
     ]);
     return withIncident(withCluster(views));
   }
   if (layoutOf(host) === "showcase") {
-    const { withShowcase } = await import("../ui/cluster/showcase-views.js");
+    const { withShowcase } = await import("../ui/showcase/views.js");
     return withShowcase(views);
   }
   if (layoutOf(host) === "window") {
     // The playground page shows all of these at once, so none should wait for the first render.
     const [{ withCluster }] = await Promise.all([
-      import("../ui/cluster/views.js"),
+      import("../ui/cluster-views.js"),
       import("../ui/playground/action-bar.js"),
-      import("../ui/playground/editor.js"),
+      import("../ui/editor.js"),
       import("../ui/player/tools.js"),
     ]);
     return withCluster(views);

@@ -2,9 +2,9 @@
 
 import { start } from "../embed/element.js";
 import { getSession, setup } from "../embed/session.js";
-import { enableStepper } from "./stepper.js";
 import { translator } from "../ui/i18n.js";
 import { playgroundPage } from "../ui/player/kafka-notes.js";
+import { Progress } from "../ui/saved/progress.js";
 import { views } from "../ui/views.js";
 import { loadCourseScript } from "./course-script.js";
 import { loadCluster, loadViewsOf } from "./course-views.js";
@@ -19,10 +19,10 @@ import { enablePrediction } from "./predict.js";
 import { openForPrint } from "./print.js";
 import { rememberProgramTab } from "./program.js";
 import { showProgress } from "./progress-view.js";
-import { Progress } from "./progress.js";
 import { enableQuiz } from "./quiz.js";
 import { recordedRuns } from "./recorded.js";
 import { enableSearch } from "./search/box.js";
+import { enableStepper } from "./stepper.js";
 import { enableStickyColumns } from "./sticky-columns.js";
 import { enableTerms } from "./terms.js";
 

@@ -1,16 +1,16 @@
 // Turns a guide's numbered list into buttons that drive the playground beside it.
 
 import { render } from "../ui/dom.js";
-import { Guide, guides } from "../ui/playground/guide.js";
-import { Slider } from "../ui/playground/slider.js";
-import { sliderItem } from "../ui/playground/slider-item.js";
-import { markupOf } from "../ui/playground/source.js";
-import { stepItems } from "../ui/playground/step-list.js";
+import { Guide, guides } from "../ui/guide/guide.js";
+import { Slider } from "../ui/guide/slider.js";
+import { sliderItem } from "../ui/guide/slider-item.js";
+import { stepItems } from "../ui/guide/step-list.js";
+import { markupOf } from "../ui/source/source.js";
 import { all, find } from "./dom.js";
 
 /** @import { KlogPlaygroundElement } from "../embed/element.mjs" */
-/** @import { StepWords } from "../ui/playground/guide.js" */
-/** @import { SliderWords } from "../ui/playground/slider.js" */
+/** @import { StepWords } from "../ui/guide/guide.js" */
+/** @import { SliderWords } from "../ui/guide/slider.js" */
 /** @import { Page } from "./course.js" */
 
 /**

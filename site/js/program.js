@@ -1,6 +1,6 @@
 // Remembers the tab that a reader chose under "In your code". CSS shows and hides the tabs.
 
-import { read, tryWrite } from "../ui/storage.js";
+import { read, tryWrite } from "../ui/saved/storage.js";
 import { all } from "./dom.js";
 
 /** @import { Page } from "./course.js" */

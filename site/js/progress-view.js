@@ -3,7 +3,7 @@
 
 import { button } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
-import { clearScripts } from "../ui/playground/persistence.js";
+import { clearScripts } from "../ui/share-link.js";
 import { all, mount } from "./dom.js";
 import { markIncidents } from "./on-call.js";
 import { enableRoute } from "./route.js";

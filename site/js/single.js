@@ -3,10 +3,10 @@
 import { unpack } from "../runtime/unpack.js";
 import { h, render } from "../ui/dom.js";
 import { loadAll } from "../ui/lazy.js";
+import { Progress } from "../ui/saved/progress.js";
 import { enableAudit } from "./audit/audit.js";
 import { startPage } from "./course.js";
 import { enablePictureKey } from "./picture-key.js";
-import { Progress } from "./progress.js";
 import { startSearch } from "./search/results.js";
 import { parseFragment } from "./single/address.js";
 import { listenUntil } from "./single/listeners.js";

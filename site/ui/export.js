@@ -4,7 +4,7 @@ import { CODE, Disclosure, button } from "./controls.js";
 import { h } from "./dom.js";
 import { Lazy } from "./lazy.js";
 
-/** @import { Embed } from "./playground/embed-code.js" */
+/** @import { Embed } from "./embed-this/code.js" */
 /** @import { Context, Translate } from "./types.js" */
 
 /**
@@ -39,14 +39,14 @@ export function copyBox(t, label, text, rows = 4) {
     h("span", { role: "status" }));
 }
 
-const lazyEmbed = new Lazy(() => import("./embed-this.js"));
+const lazyEmbed = new Lazy(() => import("./embed-this/embed-this.js"));
 
 /** The "Embed this" panel. */
 export class EmbedPanel extends Disclosure {
   /**
    * @param {Translate} t
    * @param {Context} context
-   * @param {(module: typeof import("./embed-this.js")) => Embed} describe
+   * @param {(module: typeof import("./embed-this/embed-this.js")) => Embed} describe
    */
   view(t, context, describe) {
     const content = () => lazyEmbed.view(t, context.update,

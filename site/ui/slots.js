@@ -1,4 +1,4 @@
-// Finds the parts of an author's lesson in the page. playground/lesson.js reads a copy of them.
+// Finds the parts of an author's lesson in the page. source/lesson.js reads a copy of them.
 
 /** @type {(parent: Element, slot: string) => Element[]} */
 export const slotted = (parent, slot) => [...parent.querySelectorAll(`[slot=${slot}]`)];

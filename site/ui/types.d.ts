@@ -51,7 +51,7 @@ export interface Context {
   lang: Lang;
   course: Course | null;
   /** absent from the smaller script, which only an element without the cluster view gets */
-  cluster: ReturnType<typeof import("./cluster/views.js").withCluster>["cluster"] | undefined;
+  cluster: ReturnType<typeof import("./cluster-views.js").withCluster>["cluster"] | undefined;
   /** starts the engine if needed */
   engine: Pick<Engine, "call">;
   /** the page's engine, if some element has started it; its calls dispatch no events */

@@ -1,6 +1,6 @@
 package guide
 
-// A slider's values and placeholders. site/ui/playground/slider-notation.js reads the same
+// A slider's values and placeholders. site/ui/source/slider-notation.js reads the same
 // notation, and both are tested with testdata/notation.json.
 
 import (

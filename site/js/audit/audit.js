@@ -2,11 +2,11 @@
 
 import styles from "../../css/audit.css";
 import { adoptStyles } from "../../embed/host-page.js";
-import { withCluster } from "../../ui/cluster/views.js";
+import { withCluster } from "../../ui/cluster-views.js";
 import shellStyles from "../../ui/css/shell.css";
 import { h, render } from "../../ui/dom.js";
 import { languageOf } from "../../ui/i18n.js";
-import { withoutShare } from "../../ui/playground/persistence.js";
+import { withoutShare } from "../../ui/share-link.js";
 import { views } from "../../ui/views.js";
 import { find } from "../dom.js";
 import { fragmentOf, readFragment } from "./link.js";

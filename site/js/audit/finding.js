@@ -1,9 +1,9 @@
 // A finding's script on the stage.
 
 import { h } from "../../ui/dom.js";
+import { Guide, guides } from "../../ui/guide/guide.js";
 import { playgroundPage } from "../../ui/player/kafka-notes.js";
-import { Guide, guides } from "../../ui/playground/guide.js";
-import { shareLink } from "../../ui/playground/persistence.js";
+import { shareLink } from "../../ui/share-link.js";
 
 /** @import { Playground } from "../../ui/playground/playground.js" */
 /** @import { Translate } from "../../ui/types.js" */

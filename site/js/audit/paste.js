@@ -3,7 +3,7 @@
 
 import { button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
-import { MAX_WRAPPED, wrappedLines } from "../../ui/playground/editor.js";
+import { MAX_WRAPPED, wrappedLines } from "../../ui/editor.js";
 import { icon } from "../../ui/stage/marks.js";
 import { find } from "../dom.js";
 import { EXAMPLES } from "./examples.js";

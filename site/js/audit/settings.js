@@ -3,7 +3,7 @@
 import { CODE, Disclosure, button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
 import { copyBox } from "../../ui/export.js";
-import { withoutShare } from "../../ui/playground/persistence.js";
+import { withoutShare } from "../../ui/share-link.js";
 import { Fields } from "./fields.js";
 import { fragmentOf } from "./link.js";
 

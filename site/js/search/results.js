@@ -2,7 +2,7 @@
 
 import { unpack } from "../../runtime/unpack.js";
 import { h, render } from "../../ui/dom.js";
-import { shareLink } from "../../ui/playground/persistence.js";
+import { shareLink } from "../../ui/share-link.js";
 import { Search } from "./rank.js";
 
 /** @import { Entry, Index } from "./corpus.js" */

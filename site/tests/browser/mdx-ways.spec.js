@@ -5,13 +5,13 @@ import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 
 import { h } from "../../ui/dom.js";
-import { elementCode } from "../../ui/playground/embed-code.js";
-import { readLesson, textOf } from "../../ui/playground/lesson.js";
-import { markupOf } from "../../ui/playground/source.js";
+import { elementCode } from "../../ui/embed-this/code.js";
+import { readLesson, textOf } from "../../ui/source/lesson.js";
+import { markupOf } from "../../ui/source/source.js";
 import { ACCEPTED, REFUSED } from "../support/mdx-cases.js";
 import { playgroundOf } from "../support/playground.js";
-import { test } from "../support/ways-hosts.js";
 import { copied, installGenerators, markdown, tool } from "../support/ways.js";
+import { test } from "../support/ways-hosts.js";
 
 const GUIDES = ["content/en/authors.md", "content/th/authors.md", "docs/embedding.md",
   "docs/presenting.md", "embed/README.md", "../README.md", "../README.th.md"];

@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { shareLink } from "../../ui/playground/persistence.js";
+import { shareLink } from "../../ui/share-link.js";
 import { download } from "../support/download.js";
 import { listen, test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { captionsOf } from "../../ui/guide/captions.js";
+import { Guide, SKIPPED } from "../../ui/guide/guide.js";
 import { noteAfter } from "../../ui/player/captions.js";
-import { Guide, SKIPPED } from "../../ui/playground/guide.js";
-import { captionsOf } from "../../ui/playground/lesson-captions.js";
 
 const track = (first, bounds, ...commands) =>
   ({ script: commands.join("\n"), first, bounds, commands });

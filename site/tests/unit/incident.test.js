@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { parseElement } from "../../cli/html.js";
 import { incidentChildrenOf } from "../../embed/frame-incident.js";
 import { h } from "../../ui/dom.js";
+import { elementCode, frameCode } from "../../ui/embed-this/code.js";
 import { Attempt } from "../../ui/incident/attempt.js";
 import { pointAt } from "../../ui/incident/goals.js";
 import {
@@ -13,8 +14,7 @@ import {
 } from "../../ui/incident/markup.js";
 import { arrangeForOperator } from "../../ui/incident/picture-layout.js";
 import { callReplay } from "../../ui/incident/replay.js";
-import { elementCode, frameCode } from "../../ui/playground/embed-code.js";
-import { readLesson, textOf } from "../../ui/playground/lesson.js";
+import { readLesson, textOf } from "../../ui/source/lesson.js";
 import { overlap } from "../../ui/stage/geometry.js";
 import { EXAMPLE } from "../support/incident.js";
 import { pattern, text } from "../support/messages.js";

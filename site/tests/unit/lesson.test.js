@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { h } from "../../ui/dom.js";
-import { readLesson, textOf } from "../../ui/playground/lesson.js";
-import { SavedScript, withSetup } from "../../ui/playground/persistence.js";
-import { sourceOf } from "../../ui/playground/source.js";
+import { SavedScript, withSetup } from "../../ui/share-link.js";
+import { readLesson, textOf } from "../../ui/source/lesson.js";
+import { sourceOf } from "../../ui/source/source.js";
 import "../support/controls.js";
 
 const element = (props, ...children) => h("klog-playground", props, children);

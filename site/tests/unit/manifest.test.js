@@ -10,7 +10,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { ts } from "@custom-elements-manifest/analyzer";
 
-import { sourceOf as readMarkup } from "../../ui/playground/source.js";
+import { sourceOf as readMarkup } from "../../ui/source/source.js";
 import "../support/controls.js";
 import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";

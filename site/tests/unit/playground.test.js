@@ -5,9 +5,9 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { NOTE_EXAMPLES } from "../../ui/player/kafka-notes.js";
-import { dedent } from "../../ui/playground/lesson.js";
-import { readShareLink, shareLink } from "../../ui/playground/persistence.js";
-import { sourceOf } from "../../ui/playground/source.js";
+import { readShareLink, shareLink } from "../../ui/share-link.js";
+import { dedent } from "../../ui/source/lesson.js";
+import { sourceOf } from "../../ui/source/source.js";
 import "../support/controls.js";
 
 test("icons name a glyph for each client, and a wrong one is an error", async () => {

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { Progress } from "../../js/progress.js";
 import { nextLesson } from "../../js/route.js";
+import { Progress } from "../../ui/saved/progress.js";
 
 /** @param {string} [text] what stands under the site's key */
 function storage(text) {

@@ -7,10 +7,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { h } from "../../ui/dom.js";
-import { textOf } from "../../ui/playground/lesson.js";
-import { Slider } from "../../ui/playground/slider.js";
-import { readSlider } from "../../ui/playground/slider-markup.js";
-import { expandScript, listValues, selectValues } from "../../ui/playground/slider-notation.js";
+import { Slider } from "../../ui/guide/slider.js";
+import { textOf } from "../../ui/source/lesson.js";
+import { readSlider } from "../../ui/source/slider-markup.js";
+import { expandScript, listValues, selectValues } from "../../ui/source/slider-notation.js";
 import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";
 import { SLIDER_LESSON } from "../support/slider.js";

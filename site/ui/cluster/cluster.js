@@ -1,7 +1,7 @@
 // What the cluster view adds to a playground.
 
+import { controlOf } from "../control-table.js";
 import { h } from "../dom.js";
-import { controlOf } from "../playground/control-table.js";
 import { Controls } from "./controls.js";
 import { ClusterPlayer } from "./player.js";
 import { Runner } from "./runner.js";

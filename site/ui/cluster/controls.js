@@ -1,6 +1,6 @@
 // The faults and sliders that the overview may draw, and what pressing them does.
 
-import { controlOf } from "../playground/control-table.js";
+import { controlOf } from "../control-table.js";
 
 /** @import { Cluster } from "./cluster.js" */
 

@@ -2,7 +2,7 @@
 // reader's presses in between. A stretch of running is one task of the element's controller.
 
 import { extendAnswer } from "../../runtime/extend.js";
-import { END, stay } from "../playground/cue.js";
+import { END, stay } from "../session/cue.js";
 
 /** @import { PlaygroundAnswer, PlaygroundEdit } from "../../runtime/internal.js" */
 /** @import { PartialAnswer, Refusal } from "../../runtime/internal.js" */
@@ -262,7 +262,7 @@ export class Runner {
   /**
    * Gives the script its verdict, and the page its result. Only a goal needs the engine for that.
    * @private
-   * @param {import("../playground/cue.js").Range | null} range
+   * @param {import("../session/cue.js").Range | null} range
    */
   announce(range) {
     const { playground } = this;

@@ -11,7 +11,7 @@ import { frame, hasLessonLayout } from "../frame.js";
 import { shorten, translator } from "../i18n.js";
 import { fullScreenButton, slide } from "../present/slide.js";
 import { hexDump, sectionsView } from "./output.js";
-import { DemoPlayer } from "./player.js";
+import { DemoPlayer } from "./story.js";
 import { compareOutput } from "./verdict.js";
 
 /** @import { KlogDemoElement } from "../../embed/element.mjs" */

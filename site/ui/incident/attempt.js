@@ -1,7 +1,7 @@
 // What the reader has done in an incident. It is kept in local storage, and reported to the page.
 
 import { Results } from "../playground/results.js";
-import { read, tryWrite } from "../storage.js";
+import { read, tryWrite } from "../saved/storage.js";
 import { editOf, excludes, hasEdit, labelText } from "./markup.js";
 
 /** @import { Incident } from "./incident.js" */

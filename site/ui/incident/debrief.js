@@ -3,8 +3,8 @@
 import { CODE, scroller } from "../controls.js";
 import { h } from "../dom.js";
 import { playgroundPage } from "../player/kafka-notes.js";
-import { shareLink } from "../playground/persistence.js";
-import { asWritten } from "../playground/writing.js";
+import { shareLink } from "../share-link.js";
+import { asWritten } from "../source/writing.js";
 import { icon } from "../stage/shapes.js";
 import { labelText } from "./markup.js";
 

@@ -3,14 +3,14 @@
 
 import { Disclosure, button, statusLine, stopButton } from "../controls.js";
 import { h } from "../dom.js";
-import { asWritten } from "../playground/writing.js";
+import { asWritten } from "../source/writing.js";
 import { icon } from "../stage/shapes.js";
 import { changesView } from "./changes.js";
 import { explanationView, resultView, takeAwayView } from "./debrief.js";
 import { BULB } from "./icons.js";
 
 /** @import { Child, VNode } from "../dom.js" */
-/** @import { Source } from "../playground/source.js" */
+/** @import { Source } from "../source/source.js" */
 /** @import { RecordedRun } from "../types.js" */
 /** @import { Incident, Replay } from "./incident.js" */
 /** @import { IncidentSource } from "./markup.js" */

@@ -3,10 +3,10 @@
 
 import { CHARTS } from "../evidence/catalogue.js";
 import { shorten } from "../i18n.js";
-import { dedent, descendants, namesIn, partsOf, textOf } from "../playground/lesson.js";
+import { dedent, descendants, namesIn, partsOf, textOf } from "../source/lesson.js";
 
-/** @import { Content, Lesson, Markup } from "../playground/lesson.js" */
-/** @import { Mistake } from "../playground/slider-markup.js" */
+/** @import { Content, Lesson, Markup } from "../source/lesson.js" */
+/** @import { Mistake } from "../source/slider-markup.js" */
 /** @import { Translate } from "../types.js" */
 
 /** @typedef {{ text: string, aside: string }} Label The aside is the text of its <small>. */

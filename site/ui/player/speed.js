@@ -1,6 +1,6 @@
 // The reader's speed, which all players share and the browser remembers.
 
-import { read, tryWrite } from "../storage.js";
+import { read, tryWrite } from "../saved/storage.js";
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4];
 const KEY = "kaen-log speed";

@@ -1,12 +1,12 @@
 // The bar of buttons with their fields, and the switches. The engine decides what each one writes
 // and whether it can work.
 
+import {
+  choicesOf, controlNames, controlOf, givesWayToSettings, initialFields, isSwitch,
+} from "../control-table.js";
 import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
-import {
-  choicesOf, controlNames, controlOf, givesWayToSettings, initialFields, isSwitch,
-} from "./control-table.js";
 import { menuOf } from "./menus.js";
 
 /** @import { Child } from "../dom.js" */

@@ -1,7 +1,7 @@
 // The controls that a scenario offers, and the faults of its brokers and members. The stage draws
 // the faults, and action-bar.js the other controls.
 
-import { controlOf, hasChoice } from "./control-table.js";
+import { controlOf, hasChoice } from "../control-table.js";
 
 /** @import { ControlState } from "../../runtime/internal.js" */
 /** @import { Fault } from "../stage/stage.js" */

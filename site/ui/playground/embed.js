@@ -1,9 +1,9 @@
 // "Embed this" for a playground.
 
-import { guides } from "./guide.js";
+import { guides } from "../guide/guide.js";
 
+/** @import { Source } from "../source/source.js" */
 /** @import { Playground } from "./playground.js" */
-/** @import { Source } from "./source.js" */
 
 /**
  * @param {Playground} playground

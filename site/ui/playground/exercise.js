@@ -3,14 +3,14 @@
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { card } from "../frame.js";
-import { withSetup } from "./persistence.js";
-import { asWritten } from "./writing.js";
+import { withSetup } from "../share-link.js";
+import { asWritten } from "../source/writing.js";
 
 /** @import { Child } from "../dom.js" */
-/** @import { Markup } from "./lesson.js" */
-/** @import { SavedScript } from "./persistence.js" */
+/** @import { SavedScript } from "../share-link.js" */
+/** @import { Markup } from "../source/lesson.js" */
+/** @import { Source } from "../source/source.js" */
 /** @import { Playground } from "./playground.js" */
-/** @import { Source } from "./source.js" */
 
 /** @type {(title: string, words: Markup[], ...more: Child[]) => Child} */
 const note = (title, words, ...more) =>

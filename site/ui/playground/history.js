@@ -1,6 +1,6 @@
 // A playground's Undo and Reset.
 
-import { END, at } from "./cue.js";
+import { END, at } from "../session/cue.js";
 
 /** @import { Playground } from "./playground.js" */
 

@@ -5,32 +5,32 @@ import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
 import { EmbedPanel, copyBox } from "../export.js";
 import { card, frame, hasLessonLayout, layoutOf } from "../frame.js";
+import { commandsIn } from "../guide/author-guide.js";
+import { captionsOf } from "../guide/captions.js";
+import { stageGuessOf } from "../guide/step-list.js";
 import { Lazy } from "../lazy.js";
 import { fullScreenButton } from "../present/slide.js";
+import { shareLink } from "../share-link.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { SelectedBytes, newestView } from "./bytes.js";
 import { Downloads } from "./downloads.js";
 import { embedView } from "./embed.js";
 import { confirmation, examplesMenu } from "./examples.js";
-import { captionsOf } from "./lesson-captions.js";
 import { LessonLayout } from "./lesson-layout.js";
-import { shareLink } from "./persistence.js";
-import { slideOf } from "./presentation.js";
-import { StandIn } from "./stand-in.js";
-import { stageGuessOf } from "./step-list.js";
-import { commandsIn } from "./steps.js";
+import { StandIn } from "./print-stand-in.js";
+import { slideOf } from "./slide-layout.js";
 import { Transcript } from "./transcript.js";
 
 /** @import { Child } from "../dom.js" */
+/** @import { Source } from "../source/source.js" */
 /** @import { Playground } from "./playground.js" */
-/** @import { Source } from "./source.js" */
 
 const STAGES = ["picture", "log", "cluster"];
 /** The views that show the script's run. A sweep has a run of its own. */
 const LIVE = [...STAGES, "script", "transcript", "expected", "batch"];
 
 const lazyActionBar = new Lazy(() => import("./action-bar.js"));
-const lazyEditor = new Lazy(() => import("./editor.js"));
+const lazyEditor = new Lazy(() => import("../editor.js"));
 
 export class Layout {
   /** @param {Playground} playground */
@@ -50,7 +50,7 @@ export class Layout {
     this.actionBar = null;
     /** @type {Record<string, (steps: Playground["steps"]) => Child>} */
     this.sweeps = {};
-    /** @type {import("../cluster/window.js").WindowLayout | null} on the playground page */
+    /** @type {import("./window-layout.js").WindowLayout | null} on the playground page */
     this.window = null;
   }
 

@@ -2,14 +2,14 @@
 
 import { differenceView } from "../difference.js";
 import { frame } from "../frame.js";
-import { LessonPlayer } from "../player/lesson-player.js";
+import { longestCaption } from "../guide/captions.js";
+import { LessonPlayer } from "../lesson-frame.js";
 import { newestView } from "./bytes.js";
 import { confirmation, examplesMenu } from "./examples.js";
-import { longestCaption } from "./lesson-captions.js";
 
 /** @import { Child } from "../dom.js" */
+/** @import { Source } from "../source/source.js" */
 /** @import { Layout } from "./layout.js" */
-/** @import { Source } from "./source.js" */
 
 export class LessonLayout {
   /** @param {Layout} layout supplies the parts */

@@ -1,7 +1,7 @@
 // The link that a page was opened with: a shared script, or the name of an example.
 
+import { readShareLink, withSetup, withoutShare } from "../share-link.js";
 import { exceedsScriptLimits } from "./limits.js";
-import { readShareLink, withSetup, withoutShare } from "./persistence.js";
 
 /** @import { Playground } from "./playground.js" */
 

@@ -3,36 +3,36 @@
 
 import { callPlayground } from "../../runtime/calls.js";
 import { klogError } from "../../runtime/error.js";
+import { AuthorGuide, commandsIn } from "../guide/author-guide.js";
+import { guides } from "../guide/guide.js";
+import { SliderPeers } from "../guide/slider-ends.js";
 import { translator } from "../i18n.js";
 import { Player } from "../player/player.js";
+import { END, at, notBefore, playRange, stay } from "../session/cue.js";
+import { Presses } from "../session/presses.js";
+import { savedScriptOf, withSetup } from "../share-link.js";
+import { readSource } from "../source/source.js";
 import { Actions } from "./actions.js";
 import { BatchReader } from "./batch-reader.js";
-import { Check } from "./check.js";
 import { loadCluster } from "./cluster-loader.js";
-import { END, at, notBefore, playRange, stay } from "./cue.js";
 import { Exercise } from "./exercise.js";
-import { guides } from "./guide.js";
+import { Check } from "./goal-check.js";
 import { History, IDLE } from "./history.js";
 import { isPlayingIntro, playIntro } from "./intro.js";
 import { Layout } from "./layout.js";
 import { closeLink, openLink } from "./link.js";
-import { savedScriptOf, withSetup } from "./persistence.js";
-import { walkOf } from "./presentation.js";
-import { Presses } from "./presses.js";
 import { confirms, isRecorded, showRecorded } from "./recorded.js";
 import { Results } from "./results.js";
-import { SliderPeers } from "./slider-peers.js";
-import { readSource } from "./source.js";
-import { AuthorGuide, commandsIn } from "./steps.js";
+import { walkOf } from "./slide-layout.js";
 import { verdictOf } from "./verdict.js";
 
 /** @import { PlayError, PlayStep, PlayStory } from "../../embed/klog.mjs" */
 /** @import { PlaygroundAnswer, PlaygroundEdit } from "../../runtime/internal.js" */
 /** @import { Difference } from "../compare.js" */
+/** @import { Cue, Range } from "../session/cue.js" */
+/** @import { SavedScript } from "../share-link.js" */
+/** @import { Source } from "../source/source.js" */
 /** @import { Call, Context, RecordedRun, View } from "../types.js" */
-/** @import { Cue, Range } from "./cue.js" */
-/** @import { SavedScript } from "./persistence.js" */
-/** @import { Source } from "./source.js" */
 
 const TYPING_MS = 300;
 

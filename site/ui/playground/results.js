@@ -1,6 +1,6 @@
 // How far the reader has come in a lesson, for the page around it.
 
-import { read, tryWrite } from "../storage.js";
+import { read, tryWrite } from "../saved/storage.js";
 
 /** @import { KlogLessonResult } from "../../embed/element.mjs" */
 /** @import { Playground } from "./playground.js" */

@@ -1,9 +1,9 @@
 // A power cut after each stage of a request, played with the settings of the playground around it.
 
+import { choicesOf } from "../control-table.js";
 import { table } from "../controls.js";
 import { h } from "../dom.js";
 import { Recording } from "../player/recording.js";
-import { choicesOf } from "../playground/control-table.js";
 
 /** @import { Story } from "../../embed/klog.mjs" */
 

@@ -1,9 +1,9 @@
 // Views that run an experiment over all of its cases, which one script cannot do.
 
 import { callExperiment, callPlay } from "../../runtime/calls.js";
+import { nameOfStep } from "../control-table.js";
 import { button, statusLine, stopButton } from "../controls.js";
 import { h } from "../dom.js";
-import { nameOfStep } from "../playground/control-table.js";
 import { crashSweep } from "./crash.js";
 import { cutAppend, cutSweep } from "./cut.js";
 import { retrySweep } from "./retry.js";

@@ -1,7 +1,7 @@
 // The menus of the producers and the groups. A menu's button covers the clients that it acts on.
 
+import { choicesOf } from "../../control-table.js";
 import { h } from "../../dom.js";
-import { choicesOf } from "../../playground/control-table.js";
 import { faultButton, offered } from "./faults.js";
 
 /** @import { Child } from "../../dom.js" */

@@ -1,8 +1,8 @@
 // The overview's other controls: the clients' sliders and buttons, the rows, and a guess's targets.
 
+import { choicesOf } from "../../control-table.js";
 import { button } from "../../controls.js";
 import { h } from "../../dom.js";
-import { choicesOf } from "../../playground/control-table.js";
 import { at } from "../../stage/canvas.js";
 import { rightOf } from "../../stage/geometry.js";
 import { icon } from "../../stage/shapes.js";

@@ -1,8 +1,8 @@
 // The faults of the brokers and the controller, and their remedies: as buttons or in a menu.
 
+import { controlOf } from "../../control-table.js";
 import { button } from "../../controls.js";
 import { h } from "../../dom.js";
-import { controlOf } from "../../playground/control-table.js";
 import { at } from "../../stage/canvas.js";
 import { clamp } from "../../stage/geometry.js";
 import { icon } from "../../stage/shapes.js";

@@ -1,9 +1,9 @@
 // Where a playground's script and playhead are among a guide's tracks.
 
-import { nameOfStep } from "./control-table.js";
+import { nameOfStep } from "../control-table.js";
 
+/** @import { Playground } from "../playground/playground.js" */
 /** @import { Track } from "./guide.js" */
-/** @import { Playground } from "./playground.js" */
 
 /**
  * @typedef {object} Place

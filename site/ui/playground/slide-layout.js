@@ -6,8 +6,8 @@ import { slide } from "../present/slide.js";
 import { guideWalk, storyWalk } from "../present/walks.js";
 import { newestView } from "./bytes.js";
 
+/** @import { Source } from "../source/source.js" */
 /** @import { Playground } from "./playground.js" */
-/** @import { Source } from "./source.js" */
 
 /**
  * A guide's steps are known before the engine has answered, unless it has failed to.

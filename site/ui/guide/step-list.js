@@ -2,14 +2,14 @@
 
 import { button, toggle } from "../controls.js";
 import { h } from "../dom.js";
+import { stepWriting } from "../source/writing.js";
 import { icon } from "../stage/marks.js";
 import { SKIPPED, plain } from "./guide.js";
-import { stepWriting } from "./writing.js";
 
 /** @import { Child } from "../dom.js" */
+/** @import { Writing } from "../source/writing.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Guide, StepState } from "./guide.js" */
-/** @import { Writing } from "./writing.js" */
 
 /** @typedef {StepState & { writing?: ReturnType<typeof stepWriting> & { ours: Writing } }} Item */
 

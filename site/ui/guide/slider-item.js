@@ -1,9 +1,9 @@
 // The last item of a guide's list: its slider.
 
 import { h } from "../dom.js";
+import { describeValues } from "../source/slider-notation.js";
+import { sliderWriting } from "../source/writing.js";
 import { plain } from "./guide.js";
-import { describeValues } from "./slider-notation.js";
-import { sliderWriting } from "./writing.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Guide } from "./guide.js" */

@@ -1,11 +1,11 @@
 // The slider that ends a guide. Each value has a script, so the slider's position follows from the
 // playground's script: a step, Run, Reset or Undo moves it without being told to.
 
-import { textOf } from "./lesson.js";
-import { expandScript, fillWords } from "./slider-notation.js";
+import { textOf } from "../source/lesson.js";
+import { expandScript, fillWords } from "../source/slider-notation.js";
 
+/** @import { Content } from "../source/lesson.js" */
 /** @import { Guide } from "./guide.js" */
-/** @import { Content } from "./lesson.js" */
 
 /**
  * @typedef {object} SliderPlan

@@ -4,8 +4,8 @@
 import { isKlogError } from "../../runtime/error.js";
 
 /** @import { PlaygroundEdit } from "../../runtime/internal.js" */
+/** @import { Playground } from "../playground/playground.js" */
 /** @import { Call } from "../types.js" */
-/** @import { Playground } from "./playground.js" */
 
 /** The codes of errors that the same press would get again. */
 const BAD_INPUT = ["usage", "invalid-option"];

@@ -1,13 +1,13 @@
 // The content of the "Embed this" panel.
 
-import { h } from "./dom.js";
-import { copyBox } from "./export.js";
-import { elementCode, frameCode } from "./playground/embed-code.js";
+import { h } from "../dom.js";
+import { copyBox } from "../export.js";
+import { elementCode, frameCode } from "./code.js";
 
-export { currentEmbed } from "./playground/embed-current.js";
+export { currentEmbed } from "./current.js";
 
-/** @import { Embed } from "./playground/embed-code.js" */
-/** @import { Context, Translate } from "./types.js" */
+/** @import { Context, Translate } from "../types.js" */
+/** @import { Embed } from "./code.js" */
 
 /**
  * On a phone, the panel opens below the edge of its drawer.

@@ -1,9 +1,9 @@
 // The reader's script outside the page: in a share link, and in local storage.
 
-import { read } from "../storage.js";
+import { read } from "./saved/storage.js";
 
-/** @import { Context } from "../types.js" */
-/** @import { Source } from "./source.js" */
+/** @import { Source } from "./source/source.js" */
+/** @import { Context } from "./types.js" */
 
 /** A link's fragment is "share=1.CHECKSUM.BASE64URL". Released links must keep opening. */
 const SHARE = /[#&]share=([^&#]*)/;

@@ -2,12 +2,12 @@
 // however the reader got there.
 
 import { HEADLINE, headlineAfter, keyEventOf } from "../player/key-event.js";
-import { placeOf } from "./guide-place.js";
-import { textOf } from "./lesson.js";
+import { textOf } from "../source/lesson.js";
+import { placeOf } from "./place.js";
 
+/** @import { Playground } from "../playground/playground.js" */
+/** @import { Content } from "../source/lesson.js" */
 /** @import { Guess } from "../stage/emphasis.js" */
-/** @import { Content } from "./lesson.js" */
-/** @import { Playground } from "./playground.js" */
 /** @import { Slider, SliderPlan } from "./slider.js" */
 
 /**

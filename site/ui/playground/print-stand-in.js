@@ -3,12 +3,12 @@
 import { callPlayground } from "../../runtime/calls.js";
 import { isKlogError } from "../../runtime/error.js";
 import { h } from "../dom.js";
+import { commandsIn } from "../guide/author-guide.js";
 import { Player } from "../player/player.js";
-import { commandsIn } from "./steps.js";
 
 /** @import { Child } from "../dom.js" */
+/** @import { Source } from "../source/source.js" */
 /** @import { Playground } from "./playground.js" */
-/** @import { Source } from "./source.js" */
 
 /** The page draws one picture at a time, so that a reader's press waits for one at most. */
 let queue = Promise.resolve();

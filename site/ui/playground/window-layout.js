@@ -4,14 +4,14 @@ import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { card, frame } from "../frame.js";
 import { tool } from "../player/transport.js";
-import { confirmation, exampleOf, openExample } from "../playground/examples.js";
 import { fullScreenButton } from "../present/slide.js";
 import { icon } from "../stage/marks.js";
+import { confirmation, exampleOf, openExample } from "./examples.js";
 import { Modes } from "./modes.js";
 
 /** @import { Child } from "../dom.js" */
-/** @import { Playground } from "../playground/playground.js" */
-/** @import { Source } from "../playground/source.js" */
+/** @import { Source } from "../source/source.js" */
+/** @import { Playground } from "./playground.js" */
 
 /** The examples that show until the reader asks for all. */
 const FIRST_EXAMPLES = {

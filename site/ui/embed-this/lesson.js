@@ -1,15 +1,15 @@
 // Decides what "Embed this" takes from a playground. It needs no DOM.
 
 import { callOutline } from "../../runtime/calls.js";
-import { ACTOR_MENUS, controlOf, hasChoice, isReadOnlyStep, menusFor } from "./control-table.js";
+import { ACTOR_MENUS, controlOf, hasChoice, isReadOnlyStep, menusFor } from "../control-table.js";
 
 /** @import { Caller } from "../../runtime/calls.js" */
 /** @import { ControlState, Outline } from "../../runtime/internal.js" */
+/** @import { Guide, StepWords, Track } from "../guide/guide.js" */
+/** @import { Step } from "../source/lesson.js" */
+/** @import { Source } from "../source/source.js" */
 /** @import { RecordedRun } from "../types.js" */
-/** @import { Embed } from "./embed-code.js" */
-/** @import { Guide, StepWords, Track } from "./guide.js" */
-/** @import { Step } from "./lesson.js" */
-/** @import { Source } from "./source.js" */
+/** @import { Embed } from "./code.js" */
 /** @typedef {{ script: string, shown: RecordedRun | null }} Current a playground's state */
 /** @typedef {Pick<Guide, "plan" | "words">} CourseGuide */
 /** @typedef {{ lesson: Outline, answer: Outline }} Outlines see scriptsOf */

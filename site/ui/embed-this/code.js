@@ -1,7 +1,7 @@
 // Writes an element as code for another page: as HTML, and as an iframe. It needs no DOM.
 
 /** @import { Change, IncidentSource, Label } from "../incident/markup.js" */
-/** @import { Content, Lesson, Step } from "./lesson.js" */
+/** @import { Content, Lesson, Step } from "../source/lesson.js" */
 
 /**
  * An excerpt has the numbers of its steps, in a guide that has others too.

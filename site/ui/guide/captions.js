@@ -1,14 +1,14 @@
 // Turns a guide's steps into the sentence under a lesson's picture.
 
 import { h } from "../dom.js";
+import { sliderWriting, stepWriting } from "../source/writing.js";
 import { SKIPPED, plain } from "./guide.js";
-import { sliderWriting, stepWriting } from "./writing.js";
 
 /** @import { Caption, Words } from "../player/captions.js" */
+/** @import { Playground } from "../playground/playground.js" */
+/** @import { Content } from "../source/lesson.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { StepState } from "./guide.js" */
-/** @import { Content } from "./lesson.js" */
-/** @import { Playground } from "./playground.js" */
 
 /**
  * The sentence is one paragraph, so a note's own paragraphs run on.

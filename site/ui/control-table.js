@@ -1,7 +1,7 @@
 // Reads the engine's table of controls and commands (engine/internal/play/control). The build puts
 // it into the script, so it is there before the engine has loaded.
 
-/** @import { Control, ControlState, Fields } from "../../runtime/internal.js" */
+/** @import { Control, ControlState, Fields } from "../runtime/internal.js" */
 
 /**
  * Returns a control's row. A control that only the page knows, such as undo, has no kind.

@@ -6,9 +6,9 @@ import {
   MAX_REPEATS, MAX_VALUES, REPEAT_MARK, VALUE_MARK, listValues, selectValues,
 } from "./slider-notation.js";
 
+/** @import { SliderPlan, SliderWords } from "../guide/slider.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Content, Markup } from "./lesson.js" */
-/** @import { SliderPlan, SliderWords } from "./slider.js" */
 
 /** @typedef {{ plan: SliderPlan, words: SliderWords }} SliderSource */
 /** @typedef {{ node: Markup, attribute: string, message: string }} Mistake */

@@ -5,8 +5,8 @@ import { button, statusLine } from "../controls.js";
 import { h } from "../dom.js";
 import { frame } from "../frame.js";
 import { tool } from "../player/transport.js";
-import { END } from "../playground/cue.js";
 import { Playground } from "../playground/playground.js";
+import { END } from "../session/cue.js";
 
 /** @import { Context } from "../types.js" */
 

@@ -1,10 +1,10 @@
 // The script's editor, with line numbers, and errors and notes at their lines.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
+import { button } from "./controls.js";
+import { h } from "./dom.js";
 
-/** @import { Child } from "../dom.js" */
-/** @import { Playground } from "./playground.js" */
+/** @import { Child } from "./dom.js" */
+/** @import { Playground } from "./playground/playground.js" */
 
 const MAX_LISTED = 5;
 /** Wrapping takes an element for each line. */

@@ -1,8 +1,8 @@
 // The views of the front page's running cluster.
 
-import { cluster } from "./index.js";
-import styles from "./showcase.css";
+import { cluster } from "../cluster/index.js";
 import { Showcase } from "./showcase.js";
+import styles from "./showcase.css";
 
 /** @import { Views } from "../../embed/session.js" */
 

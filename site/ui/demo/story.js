@@ -1,6 +1,6 @@
 // Shows a demo's story in a player: one section, or all of them.
 
-import { LessonPlayer } from "../player/lesson-player.js";
+import { LessonPlayer } from "../lesson-frame.js";
 import { Player } from "../player/player.js";
 import { storyWalk } from "../present/walks.js";
 

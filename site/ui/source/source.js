@@ -3,10 +3,10 @@
 import { klogError } from "../../runtime/error.js";
 import { fetchFile } from "../../runtime/fetch-file.js";
 import { absolute } from "../attributes.js";
+import { controlNames, controlOf, menusFor } from "../control-table.js";
 import { shorten } from "../i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
-import { controlNames, controlOf, menusFor } from "./control-table.js";
 import { hasUnsoundGuess, namesIn, readLesson } from "./lesson.js";
 import { readSlider, sliderMistake } from "./slider-markup.js";
 

@@ -1,15 +1,15 @@
 // The player as a lesson shows it: one picture, one sentence and one row of buttons. The lanes wait
 // behind Timeline, and everything else behind the menu.
 
-import { h } from "../dom.js";
-import { fullScreenButton } from "../present/slide.js";
-import { icon } from "../stage/marks.js";
-import { read, tryWrite } from "../storage.js";
-import { tool } from "./transport.js";
+import { h } from "./dom.js";
+import { tool } from "./player/transport.js";
+import { fullScreenButton } from "./present/slide.js";
+import { read, tryWrite } from "./saved/storage.js";
+import { icon } from "./stage/marks.js";
 
-/** @import { Child } from "../dom.js" */
-/** @import { Context, Translate } from "../types.js" */
-/** @import { Player } from "./player.js" */
+/** @import { Child } from "./dom.js" */
+/** @import { Player } from "./player/player.js" */
+/** @import { Context, Translate } from "./types.js" */
 
 /** @typedef {"script" | "tools"} PanelName */
 /** @typedef {Partial<Record<PanelName, (() => Child) | false>>} Panels built only while open */

@@ -5,8 +5,8 @@ import { isKlogError } from "../../runtime/error.js";
 import { Recording } from "../player/recording.js";
 
 /** @import { Caller } from "../../runtime/calls.js" */
+/** @import { Playground } from "../playground/playground.js" */
 /** @import { Call } from "../types.js" */
-/** @import { Playground } from "./playground.js" */
 
 export class SliderPeers {
   /** @param {Playground} playground */

@@ -1,9 +1,9 @@
 // Adds the cluster view, its evidence and the playground page's layout to the elements' views.
 
-import { Evidence, styles as evidenceStyles } from "../evidence/index.js";
-import { cluster } from "./index.js";
-import windowStyles from "./window.css";
-import { WindowLayout } from "./window.js";
+import { cluster } from "./cluster/index.js";
+import { Evidence, styles as evidenceStyles } from "./evidence/index.js";
+import { WindowLayout } from "./playground/window-layout.js";
+import windowStyles from "./playground/window.css";
 
 /**
  * @template {{ styles: string }} Views

@@ -1,9 +1,9 @@
 // The playground page's two modes. Each keeps its last script, so that switching loses nothing.
 
-import { exampleOf } from "../playground/examples.js";
-import { SavedScript } from "../playground/persistence.js";
+import { SavedScript } from "../share-link.js";
+import { exampleOf } from "./examples.js";
 
-/** @import { Playground } from "../playground/playground.js" */
+/** @import { Playground } from "./playground.js" */
 /** @typedef {"kafka" | "steps"} Mode */
 
 export class Modes {

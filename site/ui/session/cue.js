@@ -26,7 +26,7 @@ export const notBefore = (step, { from = 0, to = Infinity }) =>
 export const stay = () => ({ range: null, isAnswered: true });
 
 /**
- * @param {import("./playground.js").Playground} playground
+ * @param {import("../playground/playground.js").Playground} playground
  * @param {Range} range
  */
 export function playRange({ player, guide }, range) {

@@ -1,10 +1,10 @@
 // Keeps "Embed this" in step with a playground's script, which only the engine can parse.
 
-import { embedOf, outlinesOf, scriptsOf } from "./embed-lesson.js";
+import { embedOf, outlinesOf, scriptsOf } from "./lesson.js";
 
-/** @import { CourseGuide, Outlines } from "./embed-lesson.js" */
-/** @import { Playground } from "./playground.js" */
-/** @import { Source } from "./source.js" */
+/** @import { Playground } from "../playground/playground.js" */
+/** @import { Source } from "../source/source.js" */
+/** @import { CourseGuide, Outlines } from "./lesson.js" */
 
 /**
  * The scripts that each playground has last asked about, and the engine's last answer.

@@ -1,19 +1,19 @@
 // The guide that an author's steps make.
 
 import { h } from "../dom.js";
-import { read, tryWrite } from "../storage.js";
+import { read, tryWrite } from "../saved/storage.js";
+import { checksum } from "../share-link.js";
+import { textOf } from "../source/lesson.js";
 import { Guide } from "./guide.js";
-import { textOf } from "./lesson.js";
-import { checksum } from "./persistence.js";
 import { Slider } from "./slider.js";
 import { sliderItem } from "./slider-item.js";
 import { stepItems } from "./step-list.js";
 
 /** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
+/** @import { Step } from "../source/lesson.js" */
+/** @import { Source } from "../source/source.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { PlanStep, StepWords } from "./guide.js" */
-/** @import { Step } from "./lesson.js" */
-/** @import { Source } from "./source.js" */
 
 /**
  * A guess is remembered under its words, so that a changed one is asked again.
