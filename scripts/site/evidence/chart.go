@@ -11,10 +11,8 @@ import (
 // chartHeight is the height of a chart's SVG view box. Its width is one unit for each second.
 const chartHeight = 100
 
-// rates are the charts that count per second. Batches make them jagged, so they are averaged.
-var rates = []string{"acknowledged", "processed", "partition-in"}
-
-const averageSeconds = 5
+// units follow the values of each kind of chart. A count has none.
+var units = map[string]string{"rate": "/s", "duration": " ms"}
 
 // sample is a metric's value from a time on.
 type sample struct {
@@ -24,34 +22,24 @@ type sample struct {
 
 // Chart is a metric from the start to the alert, as SVG paths.
 type Chart struct {
-	Name          string
+	Name, Unit    string
 	Width, Height int
-	Peak          float64  // the value at the top edge
+	Peak          float64  // the value at the top edge, to one decimal
 	Main          string   // the line that reaches the peak
 	Others        []string // of the other partitions, brokers or groups
 }
 
-// Unit returns what follows a value of the chart. It is "" for a count.
-func (c Chart) Unit() string {
-	switch {
-	case slices.Contains(rates, c.Name):
-		return "/s"
-	case c.Name == "slowest-ack":
-		return " ms"
-	}
-	return ""
-}
-
 // Chart draws one of the story's charts.
 func (e *Evidence) Chart(name string) (Chart, error) {
+	about := e.catalogue.Charts[name]
 	var lines [][]float64
 	for _, key := range e.order {
 		if key.Table != "metrics" || e.rows[key]["chart"] != name {
 			continue
 		}
 		values := e.eachSecond(e.samples[key])
-		if slices.Contains(rates, name) {
-			values = movingAverage(values)
+		if about.WindowMs > 0 {
+			values = movingAverage(values, about.WindowMs/1000)
 		}
 		lines = append(lines, values)
 	}
@@ -64,9 +52,10 @@ func (e *Evidence) Chart(name string) (Chart, error) {
 	peak := slices.Max(lines[0])
 	chart := Chart{
 		Name:   name,
+		Unit:   units[about.Kind],
 		Width:  len(lines[0]) - 1,
 		Height: chartHeight,
-		Peak:   peak,
+		Peak:   math.Round(10*peak) / 10,
 		Main:   svgPath(lines[0], peak),
 	}
 	for _, line := range lines[1:] {
@@ -87,14 +76,17 @@ func (e *Evidence) eachSecond(samples []sample) (values []float64) {
 	return values
 }
 
-func movingAverage(values []float64) (averages []float64) {
+// movingAverage averages over some seconds, or at first over those that have passed. Each value
+// describes the second before it, so the first one describes none.
+func movingAverage(values []float64, seconds int) []float64 {
+	averages := make([]float64, len(values))
 	sum := 0.0
-	for i, value := range values {
-		sum += value
-		if i >= averageSeconds {
-			sum -= values[i-averageSeconds]
+	for i := 1; i < len(values); i++ {
+		sum += values[i]
+		if i > seconds {
+			sum -= values[i-seconds]
 		}
-		averages = append(averages, sum/averageSeconds)
+		averages[i] = sum / float64(min(i, seconds))
 	}
 	return averages
 }

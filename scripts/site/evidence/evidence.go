@@ -12,6 +12,7 @@ import (
 
 // Evidence is what an operator can see when the alert fires.
 type Evidence struct {
+	catalogue        catalogue
 	startMs, alertMs int64
 	rows             map[rowKey]row
 	order            []rowKey            // as the story first showed them
@@ -50,6 +51,9 @@ func AtAlert(answer []byte, alert time.Duration) (*Evidence, error) {
 		alertMs: replay.Incident.AlertMs,
 		rows:    map[rowKey]row{},
 		samples: map[rowKey][]sample{},
+	}
+	if err := json.Unmarshal(Catalogue(), &e.catalogue); err != nil {
+		return nil, fmt.Errorf("reading the catalogue: %w", err)
 	}
 	e.apply(event{TimeMs: e.startMs, Changes: replay.Story.Setup})
 	for _, next := range slices.Concat(replay.Story.Steps...) {

@@ -48,7 +48,12 @@ func TestAChartEndsAtTheAlert(t *testing.T) {
 			Others: []string{"M0,75 10,75"},
 		},
 		{Name: "failed", Peak: 0, Main: "M0,100 10,100"},
-		{Name: "processed", Peak: 2, Main: "M0,100 1,0 5,0 6,100 10,100"},
+		{
+			Name: "processed",
+			Unit: "/s",
+			Peak: 10,
+			Main: "M0,100 1,0 2,50 3,67 4,75 5,80 6,83 7,100 10,100",
+		},
 	} {
 		want.Width, want.Height = 10, 100
 		got, err := e.Chart(want.Name)

@@ -8,38 +8,13 @@ import (
 	"time"
 )
 
-// column is a field of a story's table, and the title that Kafka's tool has for it.
-type column struct{ field, title string }
-
-var (
-	stateColumns = []column{
-		{"group", "GROUP"},
-		{"coordinator", "COORDINATOR (ID)"},
-		{"state", "STATE"},
-		{"members", "#MEMBERS"},
-	}
-	offsetColumns = []column{
-		{"topic", "TOPIC"},
-		{"partition", "PARTITION"},
-		{"currentOffset", "CURRENT-OFFSET"},
-		{"logEndOffset", "LOG-END-OFFSET"},
-		{"lag", "LAG"},
-		{"clientId", "CLIENT-ID"},
-	}
-	topicColumns = []column{
-		{"topic", "Topic"},
-		{"replicationFactor", "ReplicationFactor"},
-		{"configs", "Configs"},
-	}
-	partitionColumns = []column{
-		{"topic", "Topic"},
-		{"partition", "Partition"},
-		{"leader", "Leader"},
-		{"replicas", "Replicas"},
-		{"isr", "Isr"},
-		{"elr", "Elr"},
-	}
-)
+// notOnPaper are the fields of each table for which a page is too narrow.
+var notOnPaper = map[string][]string{
+	"groupStates":     {"strategy"},
+	"groupOffsets":    {"group", "consumerId", "host"},
+	"topicConfigs":    {"topicId", "partitionCount"},
+	"topicPartitions": {"lastKnownElr"},
+}
 
 // Groups returns the columns of `describe groups` that fit on paper.
 func (e *Evidence) Groups() string {
@@ -50,7 +25,7 @@ func (e *Evidence) Groups() string {
 		}
 		if state["available"] == true {
 			offsets := e.where("groupOffsets", "group", state["group"])
-			blocks = append(blocks, align(stateColumns, []row{state}), align(offsetColumns, offsets))
+			blocks = append(blocks, e.align("groupStates", []row{state}), e.align("groupOffsets", offsets))
 		}
 	}
 	return strings.Join(blocks, "\n")
@@ -63,13 +38,16 @@ func (e *Evidence) Topics() string {
 	for _, topic := range topics {
 		partitions = append(partitions, e.where("topicPartitions", "topic", topic["topic"])...)
 	}
-	return align(topicColumns, topics) + "\n" + align(partitionColumns, partitions)
+	return e.align("topicConfigs", topics) + "\n" + e.align("topicPartitions", partitions)
 }
 
-func align(columns []column, rows []row) string {
+func (e *Evidence) align(table string, rows []row) string {
+	columns := slices.DeleteFunc(slices.Clone(e.catalogue.Columns[table]), func(c column) bool {
+		return slices.Contains(notOnPaper[table], c.Field)
+	})
 	titles := row{}
 	for _, c := range columns {
-		titles[c.field] = c.title
+		titles[c.Field] = c.Heading
 	}
 	var text strings.Builder
 	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
@@ -77,8 +55,8 @@ func align(columns []column, rows []row) string {
 		var cells []string
 		for _, c := range columns {
 			cell := "-"
-			if r[c.field] != nil {
-				cell = fmt.Sprint(r[c.field])
+			if r[c.Field] != nil {
+				cell = fmt.Sprint(r[c.Field])
 			}
 			cells = append(cells, cell)
 		}

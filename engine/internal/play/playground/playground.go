@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/evidence"
 )
 
 var (
@@ -36,6 +37,8 @@ func New(monitor run.Monitor) func([]byte, map[string]string) (json []byte, s *r
 		switch request["describe"] {
 		case "controls":
 			return jsonenc.Append(nil, control.Describe()), p.Session
+		case "evidence":
+			return jsonenc.Append(nil, evidence.Catalogue()), p.Session
 		case "script":
 			return jsonenc.Append(nil, control.OutlineOf(p.script).JSON()), p.Session
 		}

@@ -23,24 +23,6 @@ var (
 		"ไม่แสดง {0} บรรทัดที่เก่ากว่านี้"}
 )
 
-// toolColumn is a column of kafka-consumer-groups. A longer text widens it.
-type toolColumn struct {
-	heading  string
-	minWidth int
-}
-
-// Source: ConsumerGroupCommand.printOffsets and printStates, 4.1.0.
-var (
-	offsetColumns = []toolColumn{
-		{"GROUP", 15}, {"TOPIC", 15}, {"PARTITION", 10}, {"CURRENT-OFFSET", 15},
-		{"LOG-END-OFFSET", 15}, {"LAG", 15}, {"CONSUMER-ID", 15}, {"HOST", 15}, {"CLIENT-ID", 0},
-	}
-	stateColumns = []toolColumn{
-		{"GROUP", 15}, {"COORDINATOR (ID)", 25}, {"ASSIGNMENT-STRATEGY", 20}, {"STATE", 20},
-		{"#MEMBERS", 0},
-	}
-)
-
 // DescribeGroups prints what kafka-consumer-groups --describe would, without and with --state.
 func (w *Writer) DescribeGroups() {
 	if w == nil {
@@ -67,22 +49,15 @@ func (w *Writer) printToolGroup(g evidence.Group) {
 		w.beginToolBlock()
 		w.write("  ", g.Notice, "\n")
 	}
-	var rows [][]string
-	for _, o := range g.Offsets {
-		var current, lag string
-		if o.HasCommit() {
-			current = itoa(o.Current)
-			lag = itoa(o.Lag())
-		}
-		rows = append(rows, []string{g.Name, o.Partition.Topic.Name, itoa(int64(o.Partition.Index)),
-			current, itoa(o.LogEnd), lag, o.ConsumerID, o.Host, o.ClientID})
+	var rows []jsonenc.Object
+	for _, offset := range g.Offsets {
+		rows = append(rows, offset.Fields(g.Name))
 	}
 	if rows != nil {
-		w.printToolTable(offsetColumns, rows)
+		w.printToolTable(evidence.OffsetColumns, rows...)
 	}
 	if g.State != "" {
-		state := []string{g.Name, g.Coordinator, g.Strategy, g.State, itoa(int64(g.Members))}
-		w.printToolTable(stateColumns, [][]string{state})
+		w.printToolTable(evidence.StateColumns, g.Fields())
 	}
 }
 
@@ -95,21 +70,25 @@ func (w *Writer) beginToolBlock() {
 }
 
 // printToolTable prints "-" for an empty cell.
-func (w *Writer) printToolTable(columns []toolColumn, rows [][]string) {
+func (w *Writer) printToolTable(columns []evidence.Column, rows ...jsonenc.Object) {
 	var headings []string
 	var widths []int
-	for i, column := range columns {
-		width := column.minWidth
+	for _, column := range columns {
+		width := column.MinWidth
 		for _, row := range rows {
-			width = max(width, textfmt.Width(row[i]))
+			width = max(width, textfmt.Width(column.Cell(row)))
 		}
-		headings = append(headings, column.heading)
+		headings = append(headings, column.Heading)
 		widths = append(widths, width)
 	}
 	w.beginToolBlock()
 	w.printToolRow(headings, widths)
 	for _, row := range rows {
-		w.printToolRow(row, widths)
+		var cells []string
+		for _, column := range columns {
+			cells = append(cells, column.Cell(row))
+		}
+		w.printToolRow(cells, widths)
 	}
 }
 
@@ -136,24 +115,23 @@ func (w *Writer) DescribeTopics() {
 	var topics, partitions jsonenc.List
 	for _, t := range evidence.DescribeTopics(w.model) {
 		topics = append(topics, t.Fields())
-		w.write("  Topic: ", t.Name,
-			"\tTopicId: ", t.ID,
-			"\tPartitionCount: ", itoa(int64(len(t.Partitions))),
-			"\tReplicationFactor: ", itoa(int64(t.ReplicationFactor)),
-			"\tConfigs: ", t.Configs, "\n")
-		for index, p := range t.Partitions {
-			partitions = append(partitions, t.PartitionFields(index))
-			w.write("  \tTopic: ", t.Name,
-				"\tPartition: ", itoa(int64(index)),
-				"\tLeader: ", p.Leader,
-				"\tReplicas: ", p.Replicas,
-				"\tIsr: ", p.ISR,
-				"\tElr: ", p.ELR,
-				"\tLastKnownElr: ", p.LastKnownELR, "\n")
+		w.write("  ", labelledFields(evidence.TopicColumns, t.Fields()), "\n")
+		for index := range t.Partitions {
+			row := t.PartitionFields(index)
+			partitions = append(partitions, row)
+			w.write("  \t", labelledFields(evidence.PartitionColumns, row), "\n")
 		}
 	}
 	w.Field("topicConfigs", topics)
 	w.Field("topicPartitions", partitions)
+}
+
+func labelledFields(columns []evidence.Column, row jsonenc.Object) string {
+	var fields []string
+	for _, column := range columns {
+		fields = append(fields, column.Heading+": "+column.Cell(row))
+	}
+	return strings.Join(fields, "\t")
 }
 
 // keepLogLine stores a line for Logs. A producer and a consumer with the same name share a log.
