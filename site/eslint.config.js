@@ -6,6 +6,7 @@ import js from "@eslint/js";
 const globals = Object.fromEntries([
   "__COURSE__", "__KLOG_ASSETS__", "__KLOG_CONTENT__", "__KLOG_CONTROLS__", "__KLOG_EDGE__",
   "__KLOG_FILES__", "__KLOG_LINKER__", "__KLOG_MESSAGES__", "__KLOG_PACKED__", "__KLOG_SEARCH__",
+  "__KLOG_EVIDENCE__", "__KLOG_SYLLABUS__",
   "customElements", "AbortController", "AbortSignal", "atob", "btoa", "Blob", "File",
   "BroadcastChannel", "Buffer", "caches", "clearTimeout", "console", "createImageBitmap", "crypto",
   "CustomEvent", "DecompressionStream", "document", "DOMException", "Element", "fetch",
@@ -56,6 +57,15 @@ export default [
     rules: { "no-restricted-imports": ["error", { patterns: ["js", "sw", ...layers.slice(0, i)]
       .map((above) => `**/${above}/*`) }] },
   })),
+  {
+    files: ["ui/**", "js/**", "embed/**"],
+    ignores: ["ui/saved/storage.js"],
+    rules: { "no-restricted-globals": ["error", "localStorage"] },
+  },
+  {
+    files: ["ui/session/**", "ui/incident/session.js"],
+    rules: { "no-restricted-globals": ["error", "localStorage", "window", "document", "location"] },
+  },
   { files: ["runtime/**"], rules: { "no-restricted-globals": ["error", "window", "HTMLElement"] } },
   {
     // A suite is one long function, and the tests look at what the pages must not do.

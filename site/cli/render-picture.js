@@ -50,7 +50,7 @@ export function pictureOf(recording, shot, tokens) {
     (events) => keyEventOf(events, key) ?? keyEventOf(events));
   playhead.advance(Infinity);
 
-  const scene = { t, stage, playhead, selected: null,
+  const scene = { t, picture: stage, playhead, selected: null,
     tracks: tracksOf(recording, [start, Infinity]),
     limits: { first: playhead.positionOf(start), last: playhead.count } };
   return (view === "stage" ? stageFile : timelineFile)(scene, theme);

@@ -5,9 +5,10 @@ import { parseArgs } from "node:util";
 
 import { callPlay } from "../runtime/calls.js";
 import tokens from "../ui/css/tokens.css";
-import { boundsOf, commandsIn } from "../ui/guide/author-guide.js";
+import { boundsOf } from "../ui/guide/author-guide.js";
 import { loadAll } from "../ui/lazy.js";
 import { Recording } from "../ui/player/recording.js";
+import { commandsIn } from "../ui/session/cue.js";
 import { incidentFile } from "./render-incident.js";
 import { UsageError, readInput } from "./render-input.js";
 import { pictureOf, themeOf } from "./render-picture.js";

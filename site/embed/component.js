@@ -2,7 +2,7 @@
 // the controller, renders them and dispatches their events.
 
 import { deserializeError, isKlogError, serializeError } from "../runtime/error.js";
-import { Controller } from "../ui/controller.js";
+import { Controller, IDLE } from "../ui/controller.js";
 import { Disclosure, button, focusNearButton, statusLine, stopButton } from "../ui/controls.js";
 import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
@@ -23,7 +23,8 @@ import { getSession, setup } from "./session.js";
 /**
  * What differs between the elements.
  * @typedef {object} Kind
- * @property {(views: Required<Views>, context: Context) => View} createView
+ * @property {(views: Required<Views>, context: Context, call: Call) => View | Promise<View>}
+ *   createView
  * @property {(host: any) => string} label
  * @property {(host: any) => unknown[]} identity the view starts again when any of these changes
  * @property {(host: any) => object} input the detail of klog-run before the view has loaded
@@ -31,9 +32,6 @@ import { getSession, setup } from "./session.js";
  * @property {(host: any) => boolean} [needsCluster] whether it has the cluster view
  * @property {boolean} [isDemo] the view has flags, and leaves the buttons to the component
  */
-
-/** @type {Outcome} */
-const IDLE = { state: "idle", words: "" };
 
 export class Component {
   /**
@@ -153,11 +151,12 @@ export class Component {
     call.signal.throwIfAborted();
     if (!this.view) {
       this.views = views;
-      this.view = kind.createView(views, this.context(views));
+      const view = await kind.createView(views, this.context(views), call);
+      call.signal.throwIfAborted();
+      this.view = view;
+      view.start?.();
     }
-    const { view } = this;
-    await view.load?.(call);
-    return view;
+    return this.view;
   }
 
   /** @param {Call} call */
@@ -318,8 +317,7 @@ export class Component {
     } catch { /* old browsers have no custom states */ }
     this.updateStyles();
     const content = this.view?.render() ?? null;
-    const viewHasControls = this.view?.isSlide || this.view?.placesControls;
-    const hasControls = kind.isDemo && !viewHasControls || !content;
+    const hasControls = kind.isDemo && !this.view?.placesControls || !content;
     const poster = hasControls && this.posterView();
     const focused = this.root.activeElement;
     render(this.root, h("div", { role: "group", lang,

@@ -71,10 +71,14 @@ export interface KlogPlaygroundEventMap extends Omit<KlogDemoEventMap, "klog-run
   "klog-lesson": CustomEvent<KlogLessonResult>;
 }
 
-/** What embed.html posts to the page that frames it. `height` is in CSS pixels. */
+/**
+ * What a page posts to the page that frames it. `height` is in CSS pixels. A page of the course
+ * adds its own name, which is the same in both languages, and the element's id.
+ */
 export type KlogFrameMessage =
-  | { type: "klog-result"; state: KlogPlaygroundResult["state"]; lesson?: KlogLessonResult }
-  | { type: "klog-lesson"; lesson: KlogLessonResult }
+  | { type: "klog-result"; state: KlogPlaygroundResult["state"]; lesson?: KlogLessonResult;
+    page?: string; id?: string }
+  | { type: "klog-lesson"; lesson: KlogLessonResult; page?: string; id?: string }
   | { type: "klog-height"; height: number };
 
 /** Members common to both elements. Properties reflect attributes, and getters never throw. */

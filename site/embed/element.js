@@ -169,7 +169,7 @@ function reflect(prototype, parsers) {
 
 export const KlogDemoElement = elementClass({
   isDemo: true,
-  createView: (views, context) => views.demo(context),
+  createView: (views, context, call) => views.demo(context, call),
   label: (host) => [`Demo ${host.demo}`, headingBefore(host)].filter(Boolean).join(": "),
   identity: (host) => [host.demo, host.section, host.icons],
   input: (host) => ({ demo: host.demo, options: Object.fromEntries(Object.keys(FLAGS)
@@ -182,8 +182,8 @@ export const KlogDemoElement = elementClass({
 });
 
 export const KlogPlaygroundElement = elementClass({
-  createView: (views, context) =>
-    isIncident(context.host) ? views.incident(context) : views.playground(context),
+  createView: (views, context, call) =>
+    isIncident(context.host) ? views.incident(context, call) : views.playground(context, call),
   label: (host) => headingBefore(host) || "Playground",
   identity: (host) => [host.textContent, SOURCE.map((name) => host[name]),
     PART_ATTRIBUTES.map((name) =>

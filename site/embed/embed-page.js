@@ -8,12 +8,11 @@ import { render } from "../ui/dom.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
 import { incidentChildrenOf } from "./frame-incident.js";
 import { childrenOf } from "./frame-lesson.js";
+import { postResults, tellParent } from "./frame-messages.js";
 import styles from "./frame-page.css";
 import { boxSteps } from "./frame-steps.js";
 import { adoptStyles } from "./host-page.js";
 import { moveOf } from "./keys.js";
-
-/** @import { KlogFrameMessage } from "./element.mjs" */
 
 /** A link must not make the page load other files. */
 const FORBIDDEN = ["base", "worker-url", "src", "expected", "poster"];
@@ -41,23 +40,12 @@ function update() {
     ?.setAttribute("content", /^(light|dark)$/.test(theme) ? theme : "light dark");
 }
 
-/**
- * Any page may frame this one, so a message has nothing that the reader has typed.
- * @param {KlogFrameMessage} message
- */
-const tell = (message) => window.parent.postMessage(message, "*");
-
-document.addEventListener("klog-result", (event) => {
-  const { state, lesson } = /** @type {CustomEvent} */ (event).detail;
-  tell({ type: "klog-result", state, ...lesson && { lesson } });
-});
-document.addEventListener("klog-lesson", (event) =>
-  tell({ type: "klog-lesson", lesson: /** @type {CustomEvent} */ (event).detail }));
+postResults();
 // Keys never leave a frame. Past its last step, a presentation gives them back to the deck.
 document.addEventListener("keydown", (event) => {
   if (moveOf(event) && document.querySelector("[present]")) window.parent.focus();
 });
-new ResizeObserver(() => tell({ type: "klog-height",
+new ResizeObserver(() => tellParent({ type: "klog-height",
   height: Math.ceil(document.documentElement.getBoundingClientRect().height) }))
   .observe(document.documentElement);
 window.addEventListener("hashchange", update);

@@ -2,14 +2,15 @@
 // own script may yet fill the element or run it. The course's build rules all of this out.
 
 import { commandsOf, controlNames, isSwitch } from "../ui/control-table.js";
-import { h } from "../ui/dom.js";
+import { translator } from "../ui/i18n.js";
 import { Playground } from "../ui/playground/playground.js";
 import { namesIn } from "../ui/source/lesson.js";
+import { readSource } from "../ui/source/source.js";
 import { SWEEPS } from "../ui/sweeps/sweeps.js";
 
 /** @import { ControlState, PlaygroundAnswer } from "../runtime/internal.js" */
 /** @import { Source } from "../ui/source/source.js" */
-/** @import { Call } from "../ui/types.js" */
+/** @import { Call, Context } from "../ui/types.js" */
 
 const PARTS = "[slot=step][data-run], :is(pre, script):is([slot=setup], [slot=goal])";
 
@@ -60,31 +61,19 @@ export function emptyReason(source, src, hasCommands, answer) {
   return canBegin(source, answer?.controls.states[0]) ? "" : "empty.script";
 }
 
-export class EmbeddedPlayground extends Playground {
-  markupFault = "";
-
-  /**
-   * @override
-   * @param {Call} call
-   */
-  load(call) {
-    if (!this.source) this.markupFault = markupFault(this.context.host);
-    return super.load(call);
-  }
-
-  /** @override */
-  render() {
-    const { source, answer, script, t } = this;
-    if (!source) return super.render();
-    const file = this.context.host.getAttribute("src");
+/**
+ * Creates an author's playground, which says so if it is empty.
+ * @type {(context: Context, call: Call) => Promise<Playground>}
+ */
+export async function embeddedPlayground(context, call) {
+  const t = translator(context.lang);
+  const fault = markupFault(context.host);
+  const file = context.host.getAttribute("src");
+  const source = await readSource(context, call);
+  return new Playground(context, source, ({ answer, script }) => {
     // Only the engine can tell a command from a comment.
     const hasCommands = answer?.ok ? answer.steps.length > 0 : script !== "";
-    const key = this.markupFault || emptyReason(source, file, hasCommands, answer);
-    if (key && this.isSlide) this.warning = t(key, { file }); // a slide has no row above its stage
-    const content = super.render();
-    if (!content || this.isSlide) return content;
-    const notice = key && h("div", { class: "details" },
-      h("div", { class: "alert", role: "alert" }, t(key, { file })));
-    return h(content.tag, content.props, notice, content.children);
-  }
+    const key = fault || emptyReason(source, file, hasCommands, answer);
+    return key && t(key, { file });
+  });
 }

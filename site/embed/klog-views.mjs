@@ -4,11 +4,11 @@ import { Demo } from "../ui/demo/demo.js";
 import { loadAll } from "../ui/lazy.js";
 import { views as elementViews } from "../ui/views.js";
 import { client } from "./client.js";
-import { EmbeddedPlayground } from "./empty-notice.js";
+import { embeddedPlayground } from "./empty-notice.js";
 
 void loadAll();
 
 /** @type {import("./session.js").Views} */
 export const views = { ...elementViews, ...client,
   demo: (context) => new Demo(context),
-  playground: (context) => new EmbeddedPlayground(context) };
+  playground: embeddedPlayground };

@@ -6,10 +6,10 @@ import { once, retryURL } from "./once.js";
 import { loadScript } from "./script-loader.js";
 
 /** @import { Engine } from "../runtime/engine.js" */
-/** @import { Context, Course, View } from "../ui/types.js" */
+/** @import { Context, Course, CreateView } from "../ui/types.js" */
 /** @typedef {typeof import("./client.js").client} Client */
 /** @typedef {typeof import("../ui/views.js").views} CommonViews */
-/** @typedef {Record<"demo" | "incident", (context: Context) => View>} OtherViews */
+/** @typedef {Record<"demo" | "incident", CreateView>} OtherViews */
 /** @typedef {CommonViews & Partial<OtherViews & Client & Pick<Context, "cluster">>} Views */
 
 /** Where an entry point finds things. It fills this in before it defines the elements. */

@@ -1,13 +1,13 @@
 // Downloads the views that only some elements of the course need.
 
-import { layoutOf } from "../ui/frame.js";
+import { placementOf } from "../ui/layouts.js";
 import { Lazy } from "../ui/lazy.js";
 import { isIncident } from "../ui/slots.js";
 import { views } from "../ui/views.js";
 
 const lazyCluster = new Lazy(() => import("../ui/cluster/index.js"));
 
-export const loadCluster = async () => (await lazyCluster.load()).cluster;
+export const loadCluster = () => lazyCluster.load();
 
 /**
  * Returns the views from which an element can be created. A lesson's cluster view comes later.
@@ -26,11 +26,11 @@ export async function loadViewsOf(host) {
     ]);
     return withIncident(withCluster(views));
   }
-  if (layoutOf(host) === "showcase") {
+  if (placementOf(host) === "showcase") {
     const { withShowcase } = await import("../ui/showcase/views.js");
     return withShowcase(views);
   }
-  if (layoutOf(host) === "window") {
+  if (placementOf(host) === "window") {
     // The playground page shows all of these at once, so none should wait for the first render.
     const [{ withCluster }] = await Promise.all([
       import("../ui/cluster-views.js"),

@@ -1,6 +1,7 @@
 // Makes a page of the course work. Demos and playgrounds are the elements that authors embed.
 
 import { start } from "../embed/element.js";
+import { postResults } from "../embed/frame-messages.js";
 import { getSession, setup } from "../embed/session.js";
 import { translator } from "../ui/i18n.js";
 import { playgroundPage } from "../ui/player/kafka-notes.js";
@@ -34,6 +35,7 @@ import { enableTerms } from "./terms.js";
  * @typedef {object} Page
  * @property {string} name the same in both languages
  * @property {URL} root of the site
+ * @property {string} build
  * @property {Translate} t
  * @property {Progress} progress
  * @property {Session} session
@@ -48,13 +50,12 @@ import { enableTerms } from "./terms.js";
  * @param {Part[]} [options.tools] the parts that differ between the site and the single file
  * @param {object} [options.single] what the single file supplies in place of files
  * @param {() => Promise<string>} options.single.loadPacked
- * @param {Progress} options.single.progress
  * @param {Parameters<typeof enableSearch>[2]} options.single.startSearch
  */
 export function startPage({ tools = [], single } = {}) {
   const { lang, dataset: data } = document.documentElement;
   const root = new URL(single ? "." : data.root || ".", document.baseURI);
-  const name = data.page ?? "";
+  const { page: name = "", build = "" } = data;
   const at = (path = "") => new URL(path, root).href;
   // The script has only the messages that every page needs, and no presets.
   const { messages, content } = JSON.parse(find(document, "#page-data").textContent ?? "");
@@ -95,8 +96,8 @@ export function startPage({ tools = [], single } = {}) {
 
   const [t, session] = [translator(language), getSession()];
   /** @type {Page} */
-  const page = { name, root, t, session,
-    progress: single?.progress ?? new Progress(root.pathname, data.build ?? ""),
+  const page = { name, root, build, t, session,
+    progress: new Progress(root.pathname, build),
     downloadHint: () => savesData && data.downloadMb && !session.engine?.rung
       ? t("run.download", { mb: data.downloadMb }) : "" };
   /** @type {Part[]} */
@@ -118,6 +119,7 @@ export function startPage({ tools = [], single } = {}) {
     ["main", openForPrint],
   ];
   enableParts(parts, page);
+  if (window.parent !== window) postResults(({ id }) => ({ page: name, id }));
   data.scripts = "allowed"; // see scripts-allowed.js
 }
 

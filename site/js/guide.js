@@ -2,7 +2,6 @@
 
 import { render } from "../ui/dom.js";
 import { Guide, guides } from "../ui/guide/guide.js";
-import { Slider } from "../ui/guide/slider.js";
 import { sliderItem } from "../ui/guide/slider-item.js";
 import { stepItems } from "../ui/guide/step-list.js";
 import { markupOf } from "../ui/source/source.js";
@@ -50,13 +49,12 @@ export function enableGuide(list, { t, progress }) {
   /** @type {HTMLDetailsElement | null} */
   const answer = document.querySelector(`.answer[data-player="${player}"]`);
   const words = all(":scope > li:not(.guide-slider)", list).map(wordsOf);
+  const [slider] = all(".guide-slider", list);
   const guide = new Guide(JSON.parse(host.dataset.guide ?? ""), words, {
     load: (id) => progress.answer(`guess#${id}`),
     save: (id, choice) => progress.keepAnswer(`guess#${id}`, choice),
-  }, update);
-  if (guide.plan.slider) {
-    guide.slider = new Slider(guide, guide.plan.slider, sliderWordsOf(find(list, ".guide-slider")));
-  }
+    isUnsaved: (id) => progress.isUnsaved(`guess#${id}`),
+  }, update, slider && { words: sliderWordsOf(slider) });
   let downloaded = "";
 
   function update() {

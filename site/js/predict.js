@@ -1,7 +1,7 @@
 // "Predict, then run": the reader guesses a value, and the engine checks the guess.
 
 import { callDemo } from "../runtime/calls.js";
-import { button, statusLine } from "../ui/controls.js";
+import { button, notSavedView, statusLine } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { commas, shorten } from "../ui/i18n.js";
@@ -17,6 +17,9 @@ import { find, mountTask } from "./dom.js";
 const normalise = (text) => text.normalize("NFKC")
   .replace(/[\u0e50-\u0e59]/g, (digit) => String(digit.charCodeAt(0) - 0x0e50))
   .replace(/[\u2212\u2013]/g, "-").replace(/(\d)[,_\s](?=\d)/g, "$1").trim().toLowerCase();
+
+/** @param {import("../ui/saved/records.js").Prediction} prediction */
+export const isRightGuess = ({ guess, value }) => normalise(guess) === normalise(value);
 
 /** @param {string} text */
 const pretty = (text) =>
@@ -37,7 +40,7 @@ export function enablePrediction(element, { t, progress, name, session, download
 
   /** @type {(given: string, value: string) => Outcome} */
   const verdict = (given, value) => {
-    const isRight = normalise(given) === normalise(value);
+    const isRight = isRightGuess({ guess: given, value });
     answer.open = true;
     return { state: isRight ? "same" : "own", words: t(isRight ? "predict.right" : "predict.wrong",
       { guess: pretty(given), value: pretty(value) }) };
@@ -85,6 +88,7 @@ export function enablePrediction(element, { t, progress, name, session, download
         button(t("predict.run"), run, { class: "primary", disabled: task.state === "running" })),
       h("p", { id: `${element.id}-problem`, class: "alert", hidden: !problem }, problem),
       statusLine(task, downloadHint()),
+      progress.isUnsaved(id) && notSavedView(t),
     ];
   });
   const { state, words } = saved ? verdict(saved.guess, saved.value)

@@ -1,6 +1,6 @@
 // Remembers the tab that a reader chose under "In your code". CSS shows and hides the tabs.
 
-import { read, tryWrite } from "../ui/saved/storage.js";
+import { preference } from "../ui/saved/preferences.js";
 import { all } from "./dom.js";
 
 /** @import { Page } from "./course.js" */
@@ -11,11 +11,11 @@ import { all } from "./dom.js";
  */
 export function rememberProgramTab(box, { root }) {
   // A choice between klog and Kafka's tools does not replace the choice of a language.
-  const key = `kaen-log ${box.dataset.choice} ${root.pathname}`;
-  selectEverywhere(read(key));
+  const tab = preference(box.dataset.choice ?? "", root.pathname);
+  selectEverywhere(tab.get());
   box.addEventListener("change", (event) => {
     const { value } = /** @type {HTMLInputElement} */ (event.target);
-    tryWrite(key, value);
+    tab.set(value);
     selectEverywhere(value);
   });
 }

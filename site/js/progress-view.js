@@ -1,11 +1,11 @@
 // Records and shows the reader's progress: check marks in the table of contents and on the route,
-// and a button that clears it.
+// and the buttons that save, load and clear it.
 
 import { button } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
-import { clearScripts } from "../ui/share-link.js";
 import { all, mount } from "./dom.js";
 import { markIncidents } from "./on-call.js";
+import { progressFileButtons } from "./progress-file/buttons.js";
 import { enableRoute } from "./route.js";
 
 /** @import { KlogDemoElement, KlogElement, KlogPlaygroundElement } from "../embed/element.mjs" */
@@ -15,7 +15,8 @@ import { enableRoute } from "./route.js";
  * @param {HTMLElement} footer
  * @param {Page} page
  */
-export function showProgress(footer, { t, progress, root, name }) {
+export function showProgress(footer, page) {
+  const { t, progress, name } = page;
   const marks = all(".toc li[data-sections]").map((item) => mount(
     (mark) => item.firstElementChild?.append(mark),
     () => item.dataset.sections?.split(" ").every((id) => progress.hasProved(id))
@@ -23,19 +24,25 @@ export function showProgress(footer, { t, progress, root, name }) {
   let status = "";
   const clear = () => {
     status = t("progress.cleared");
-    clearScripts(root.pathname);
     progress.clear();
   };
-  const form = mount((container) => footer.append(container), () => [
+  const loadedFile = document.createElement("div");
+  loadedFile.className = "task";
+  const fileButtons = progressFileButtons(loadedFile, page, () => update());
+  const form = mount((container) => footer.append(container, loadedFile), () => [
+    window.parent !== window && h("p", null, t("progress.framed")),
     h("p", null, t(progress.isStored ? "progress.stored" : "progress.not-stored")),
-    h("p", null, button(t("progress.clear"), clear), " ", h("span", { role: "status" }, status)),
+    h("p", { class: "row" }, fileButtons),
   ]);
+  const clearForm = mount((container) => footer.append(container), () =>
+    h("p", null, button(t("progress.clear"), clear), " ", h("span", { role: "status" }, status)));
   const drawRoute = enableRoute(t);
-  const update = progress.onStore = () => {
-    for (const draw of [...marks, form]) draw();
+  const update = () => {
+    for (const draw of [...marks, form, clearForm]) draw();
     drawRoute(progress.solved);
     markIncidents(t, progress.solved);
   };
+  progress.onChange(update);
   update();
 
   for (const demo of /** @type {KlogDemoElement[]} */ (all("klog-demo"))) {
@@ -61,15 +68,7 @@ export function showProgress(footer, { t, progress, root, name }) {
     for (const element of /** @type {KlogElement[]} */ (all("klog-demo, klog-playground"))) {
       element.reset();
     }
-    update();
   });
-  const refresh = () => {
-    progress.refresh();
-    update();
-  };
-  window.addEventListener("storage", (event) => {
-    progress.hear(event);
-    refresh();
-  });
-  window.addEventListener("pageshow", refresh); // Back may restore the page as it was left
+  window.addEventListener("storage", (event) => progress.hear(event));
+  window.addEventListener("pageshow", update); // Back may restore the page as it was left
 }

@@ -1,7 +1,7 @@
 // A multiple-choice question, built from the answers that the page lists for readers without
 // scripts.
 
-import { button } from "../ui/controls.js";
+import { button, notSavedView } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
 import { all, find, mount } from "./dom.js";
 
@@ -53,6 +53,7 @@ export function enableQuiz(element, { t, progress, name }) {
         isChecked ? [h("p", { class: "quiz-mark" },
           t(!answer ? "quiz.choose" : isRight ? "quiz.right" : "quiz.wrong")),
         answer && copy("div", find(answer, ".quiz-feedback"))] : []),
+      progress.isUnsaved(id) && notSavedView(t),
     ];
   });
   update();

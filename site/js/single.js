@@ -3,7 +3,6 @@
 import { unpack } from "../runtime/unpack.js";
 import { h, render } from "../ui/dom.js";
 import { loadAll } from "../ui/lazy.js";
-import { Progress } from "../ui/saved/progress.js";
 import { enableAudit } from "./audit/audit.js";
 import { startPage } from "./course.js";
 import { enablePictureKey } from "./picture-key.js";
@@ -31,8 +30,6 @@ class Router {
     this.engine = engine;
     /** @private the page that is shown */
     this.page = "";
-    /** @private @type {Progress | null} shared by all pages, in case storage is unavailable */
-    this.progress = null;
     /** @private aborted when the page is left */
     this.pageLife = new AbortController();
     /** @private */
@@ -93,11 +90,8 @@ class Router {
     listenUntil(this.pageLife.signal); // first, since elements add listeners when they connect
     this.replaceDocument(fresh);
     if (!page.endsWith(".html")) return;
-    const { build = "" } = document.documentElement.dataset;
-    const progress = this.progress ??= new Progress(new URL(".", location.href).pathname, build);
-    progress.removeListeners();
     startPage({ tools: [[".marks", enablePictureKey], ["klog-audit", enableAudit]],
-      single: { progress, startSearch, loadPacked: async () => this.engine } });
+      single: { startSearch, loadPacked: async () => this.engine } });
   }
 
   /**

@@ -20,6 +20,9 @@ import { withReload } from "./reload.js";
  * @property {() => Child} [notice] a warning to show after a success
  */
 
+/** @type {Outcome} of a task that has nothing to report */
+export const IDLE = { state: "idle", words: "" };
+
 /** Counts the busy controllers of the page, and dispatches "change". */
 export const activity = Object.assign(new EventTarget(), { count: 0 });
 

@@ -120,3 +120,17 @@ export function statusLine({ state, status, alert, isWarning }, hint = "") {
     h("div", { part: "alert", class: "alert", role: "alert", hidden: !alert }, alert),
   ];
 }
+
+/**
+ * Repeats a failure on the stage, because on a phone the status line may be far below it.
+ * @param {Pick<Controller, "state" | "alert">} controller
+ */
+export const failureView = ({ state, alert }) => state === "failed" && alert
+  && h("p", { "class": "alert failure", "aria-hidden": typeof alert === "string" }, alert);
+
+/**
+ * Says that a save has failed.
+ * @param {import("./types.js").Translate} t
+ */
+export const notSavedView = (t) =>
+  h("p", { class: "alert not-saved", role: "alert" }, t("play.not-saved"));

@@ -4,7 +4,21 @@ import { button } from "./controls.js";
 import { h } from "./dom.js";
 
 /** @import { Child } from "./dom.js" */
-/** @import { Playground } from "./playground/playground.js" */
+/** @import { Translate } from "./types.js" */
+
+/**
+ * @typedef {object} Editor
+ * @property {HTMLElement} host
+ * @property {string} script
+ * @property {string} setup its first lines, which are locked
+ * @property {string} commands the only ones allowed, or ""
+ * @property {{ line: number, message: string }[]} errors
+ * @property {{ line: number, message: string }[]} notes
+ * @property {number} currentLine 0 for none
+ * @property {boolean} wraps
+ * @property {() => void} onFocus
+ * @property {(script: string) => void} onInput
+ */
 
 const MAX_LISTED = 5;
 /** Wrapping takes an element for each line. */
@@ -40,15 +54,10 @@ export function wrappedLines(lines, marks) {
   }));
 }
 
-/** @param {Playground} playground */
-export function editorView(playground) {
-  const { t, script, errors, notes, player } = playground;
-  const { setup = "", commands = "" } = playground.source ?? {};
+/** @type {(t: Translate, editor: Editor) => Child} */
+export function editorView(t, editor) {
+  const { host, script, setup, commands, errors, notes, currentLine: current } = editor;
   const locked = setup.split("\n").length - 1;
-  const played = player.recording?.steps[player.step]?.line ?? 0;
-  // At rest in the setup, the reader's first line matters more.
-  const current = !playground.check.shown
-    && (setup && played <= locked && !player.isPlaying ? locked + 1 : played);
   const lines = script.split("\n");
   const failed = new Set(errors.map(({ line }) => line));
   // One text for all unmarked numbers: a script may have 10,000 lines.
@@ -61,7 +70,7 @@ export function editorView(playground) {
 
   /** @param {number} line */
   const goTo = (line) => {
-    const area = playground.context.host.shadowRoot?.querySelector("#script");
+    const area = host.shadowRoot?.querySelector("#script");
     const start = lines.slice(locked, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
     if (!(area instanceof HTMLTextAreaElement) || line <= locked) return;
     area.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
@@ -73,9 +82,7 @@ export function editorView(playground) {
       " ", each.message)));
   const widest = lines.reduce((most, line) => Math.max(most, line.length), 0);
   const hasCurrent = !!current && errors.length === 0 && current <= lines.length;
-  // Kafka mode's lines are long, and the sidebar is narrow.
-  const wraps = playground.layout.name === "window" && player.isTimed
-    && lines.length <= MAX_WRAPPED;
+  const wraps = editor.wraps && lines.length <= MAX_WRAPPED;
   if (wraps && hasCurrent) marks.unshift({ line: current, kind: "current" });
   return [
     h("div", { class: wraps ? "editor wraps" : "editor", tabindex: -1,
@@ -93,8 +100,8 @@ export function editorView(playground) {
           spellcheck: "false", autocapitalize: "off", autocomplete: "off", translate: "no",
           placeholder: t(setup || commands ? "play.your-lines" : "play.placeholder"),
           "aria-invalid": errors.length > 0, "aria-describedby": "rules errors notes",
-          onfocus: () => playground.cluster?.runner.pause(), // Run would move the caret
-          oninput: (/** @type {any} */ event) => playground.type(setup + event.target.value) })))),
+          onfocus: editor.onFocus,
+          oninput: (/** @type {any} */ event) => editor.onInput(setup + event.target.value) })))),
     h("pre", { class: "paper", translate: "no" },
       setup && h("span", { class: "locked" }, setup), script.slice(setup.length)),
     h("p", { id: "rules", class: "note", hidden: !setup && !commands },

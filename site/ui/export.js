@@ -1,11 +1,9 @@
-// Ways to take work out of the page: the clipboard, downloads and embed code.
+// Ways to take work out of the page: the clipboard and downloads.
 
-import { CODE, Disclosure, button } from "./controls.js";
+import { CODE, button } from "./controls.js";
 import { h } from "./dom.js";
-import { Lazy } from "./lazy.js";
 
-/** @import { Embed } from "./embed-this/code.js" */
-/** @import { Context, Translate } from "./types.js" */
+/** @import { Translate } from "./types.js" */
 
 /**
  * Saves data as a file.
@@ -37,20 +35,4 @@ export function copyBox(t, label, text, rows = 4) {
     h("label", null, label, h("textarea", { readonly: true, rows, value: text, ...CODE })),
     button(t("copy.button"), () => {}, { onclick, "aria-label": `${t("copy.button")}: ${label}` }),
     h("span", { role: "status" }));
-}
-
-const lazyEmbed = new Lazy(() => import("./embed-this/embed-this.js"));
-
-/** The "Embed this" panel. */
-export class EmbedPanel extends Disclosure {
-  /**
-   * @param {Translate} t
-   * @param {Context} context
-   * @param {(module: typeof import("./embed-this/embed-this.js")) => Embed} describe
-   */
-  view(t, context, describe) {
-    const content = () => lazyEmbed.view(t, context.update,
-      (module) => module.embedCodeView(t, context, describe(module)));
-    return this.render(t("embed.title"), content, { part: "embed" });
-  }
 }

@@ -5,22 +5,6 @@ import { h } from "./dom.js";
 /** @import { Child } from "./dom.js" */
 
 /**
- * Returns how the course lays an element out: "pinned", "window" or "card"; "" in an embed.
- * @param {HTMLElement} host
- */
-export const layoutOf = (host) => host.dataset.layout ?? "";
-
-/**
- * Reports whether an element has the lesson layout. A slide has a layout of its own.
- * @param {HTMLElement} host
- */
-export function hasLessonLayout(host) {
-  if (Reflect.get(host, "present")) return false;
-  const isInChapter = !["", "window"].includes(layoutOf(host));
-  return isInChapter || Reflect.get(host, "layout") === "lesson";
-}
-
-/**
  * Keeps a spacer as high as the box before it. Beside guided steps on a phone, that box spans
  * the whole section so that it can stick, and the spacer holds its place.
  * @param {HTMLElement} spacer

@@ -3,22 +3,22 @@
 
 import { h } from "./dom.js";
 import { tool } from "./player/transport.js";
-import { fullScreenButton } from "./present/slide.js";
-import { read, tryWrite } from "./saved/storage.js";
+import { fullScreenButton } from "./present/full-screen-button.js";
+import { preference } from "./saved/preferences.js";
 import { icon } from "./stage/marks.js";
 
 /** @import { Child } from "./dom.js" */
-/** @import { Player } from "./player/player.js" */
+/** @import { Player, ViewOptions } from "./player/player.js" */
 /** @import { Context, Translate } from "./types.js" */
 
 /** @typedef {"script" | "tools"} PanelName */
 /** @typedef {Partial<Record<PanelName, (() => Child) | false>>} Panels built only while open */
 
-const TIMELINE_KEY = "kaen-log timeline";
+const timelinePreference = preference("timeline");
 /** @type {[name: PanelName, label: string][]} */
 const PANELS = [["script", "play.script"], ["tools", "play.tools"]];
 
-/** @type {Set<WeakRef<LessonPlayer>>} */
+/** @type {Set<WeakRef<LessonFrame>>} */
 const onPage = new Set();
 
 /**
@@ -38,7 +38,7 @@ function reveal(marker) {
 const isAfter = (node, other) =>
   other.compareDocumentPosition(node) === node.DOCUMENT_POSITION_FOLLOWING;
 
-export class LessonPlayer {
+export class LessonFrame {
   /**
    * @param {Translate} t
    * @param {Context} context
@@ -47,7 +47,7 @@ export class LessonPlayer {
     this.t = t;
     this.context = context;
     /** @private what the reader chose last, on any player */
-    this.prefersTimeline = read(TIMELINE_KEY) === "open";
+    this.prefersTimeline = timelinePreference.get() === "open";
     /** @private @type {boolean | null} what the reader has chosen on this one */
     this.timelineChoice = null;
     /** @private */
@@ -65,7 +65,7 @@ export class LessonPlayer {
   /**
    * Returns the player in two parts, because on a phone only the first sticks to the window.
    * @param {Player} player
-   * @param {Parameters<Player["view"]>[0]} options
+   * @param {ViewOptions} options
    * @param {Panels} panels
    */
   view(player, options, panels) {
@@ -82,7 +82,7 @@ export class LessonPlayer {
     return {
       scene: player.box(stage.view(), sentence.view()),
       transport: h("div", { class: "lesson-transport" },
-        player.box(player.transportView(buttons), kafkaNotes.view()),
+        player.box(player.transport.view(buttons), kafkaNotes.view()),
         this.isMenuOpen && this.menuView(panels),
         content && h("div", { class: `lesson-panel of-${panel}`, key: panel },
           content(), h("i", { mount: reveal })),
@@ -96,7 +96,7 @@ export class LessonPlayer {
    */
   timelineView(player) {
     const vars = { lanes: player.tracks.actors.length };
-    return h("div", { class: "lesson-timeline", vars }, player.lanesView());
+    return h("div", { class: "lesson-timeline", vars }, player.transport.timelineView());
   }
 
   /**
@@ -126,7 +126,7 @@ export class LessonPlayer {
     const { host } = this.context;
     const isOpen = !this.isTimelineOpen;
     this.timelineChoice = isOpen;
-    tryWrite(TIMELINE_KEY, isOpen ? "open" : "closed");
+    timelinePreference.set(isOpen ? "open" : "closed");
     this.context.update();
     for (const reference of onPage) {
       const other = reference.deref();

@@ -38,7 +38,7 @@ export interface Course {
   /** downloads the views that an element needs for its first render */
   loadViewsOf(host: HTMLElement): Promise<import("../embed/session.js").Views>;
   /** downloads the cluster view, for an element whose Context lacks it */
-  loadCluster(): Promise<typeof import("./cluster/index.js").cluster>;
+  loadCluster(): Promise<typeof import("./cluster/index.js")>;
   toggleFullScreen(host: KlogElement): Promise<void>;
 }
 
@@ -86,8 +86,11 @@ export interface Walk {
   view: () => Child;
 }
 
+/** Reads the author's input. Errors: a KlogError for a mistake in it. */
+export type CreateView = (context: Context, call: Call) => View | Promise<View>;
+
 export interface View {
-  /** it draws Context.controls itself */
+  /** it draws Context.controls itself, or has buttons of its own */
   placesControls?: boolean;
   /** downloads what it needs to show a run; called before the engine starts */
   prepare?(): Promise<void>;
@@ -95,12 +98,10 @@ export interface View {
   walk(): Walk | null;
   /** runs the input, and stops before its first step */
   open(): Promise<unknown>;
-  /** it has `present`, and a stage to present */
-  readonly isSlide: boolean;
   /** it has Run, whose scripts may take longer to replay than the default timeout */
   readonly runsLong?: boolean;
-  /** reads the author's input, if that has not been done */
-  load?(call: Call): Promise<void>;
+  /** it has become the element's view, and may now ask for runs */
+  start?(): void;
   /** the engine is about to be started ahead of use */
   preloading?(): void;
   /** the engine was started ahead of use */
@@ -143,7 +144,30 @@ export interface DemoData {
 export type Preset = Partial<Record<
   "setup" | "script" | "goal" | "solution" | "commands" | "controls" | "views", string>>;
 
+export interface EvidenceCatalogue {
+  /** in their default order; engine/internal/view/evidence explains the fields */
+  charts: Record<string, {
+    kind: "level" | "duration" | "rate" | "total";
+    least: number;
+    windowMs: number;
+    isSplit: boolean;
+  }>;
+  columns: Record<"groupOffsets" | "groupStates" | "topicConfigs" | "topicPartitions",
+    { field: string; heading: string }[]>;
+}
+
+/** A page of the course, as the summary of a progress file needs it. */
+export interface SyllabusPage {
+  name: string;
+  kind: "lesson" | "incident" | "";
+  title: Record<Lang, string>;
+  rightAnswers: Record<string, number>;
+}
+
 declare global {
+  const __KLOG_EVIDENCE__: EvidenceCatalogue;
+  /** a list of SyllabusPage, as JSON */
+  const __KLOG_SYLLABUS__: string;
   /** only in js/page.js, which the build cuts into parts */
   const __KLOG_LINKER__: import("../js/parts.js").Linker;
   /** the catalogues, or the part of them that a bundle uses */

@@ -3,12 +3,13 @@
 import styles from "./css/views.css";
 import { loadedStyles } from "./lazy.js";
 import { Playground } from "./playground/playground.js";
+import { readSource } from "./source/source.js";
 
-/** @import { Context, View } from "./types.js" */
+/** @import { CreateView } from "./types.js" */
 
 export const views = {
   styles,
   loadedStyles,
-  /** @type {(context: Context) => View} */
-  playground: (context) => new Playground(context),
+  /** @type {CreateView} */
+  playground: async (context, call) => new Playground(context, await readSource(context, call)),
 };

@@ -1,6 +1,7 @@
 package build
 
 import (
+	"encoding/json"
 	"errors"
 	"maps"
 	"strconv"
@@ -8,6 +9,7 @@ import (
 
 	"kaenlog/scripts/site/archive"
 	"kaenlog/scripts/site/bundle"
+	"kaenlog/scripts/site/evidence"
 	"kaenlog/scripts/site/npm"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
@@ -28,7 +30,8 @@ func (b *builder) pageAssets() error {
 	wasmExec, err1 := b.tools.WasmExec()
 	client, err2 := b.sources.ClientData()
 	pkg, err3 := npm.ReadPackage(b.tools.Root)
-	if err := errors.Join(err1, err2, err3); err != nil {
+	syllabus, err4 := b.sources.Syllabus()
+	if err := errors.Join(err1, err2, err3, err4); err != nil {
 		return err
 	}
 	b.client = client
@@ -38,6 +41,9 @@ func (b *builder) pageAssets() error {
 		"__KLOG_MESSAGES__": client.Messages,
 		"__KLOG_CONTENT__":  client.Content,
 		"__KLOG_CONTROLS__": page.ControlTable(),
+		"__KLOG_EVIDENCE__": evidence.Catalogue(),
+		// As text, it stays in the part that reads it. An object would go into the page's script.
+		"__KLOG_SYLLABUS__": string(b.must(json.Marshal(syllabus))),
 		"__KLOG_FILES__":    embedFiles{Version: pkg.Version},
 	}
 

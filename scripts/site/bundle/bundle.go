@@ -30,7 +30,7 @@ func (b *Bundler) options(entry string) api.BuildOptions {
 		Bundle:            true,
 		Write:             false,
 		Metafile:          true,
-		Target:            api.ES2021,
+		Target:            api.ES2022,       // an older one would turn private fields into slow WeakMaps
 		Charset:           api.CharsetASCII, // a classic script is decoded in its page's encoding
 		MinifyWhitespace:  true,
 		MinifyIdentifiers: true,

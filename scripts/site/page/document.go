@@ -31,6 +31,8 @@ type document struct {
 	links     []mention             // "page" or "page#id"
 	citations []mention             // reference keys in order of first use
 	predicts  map[ast.Node]*predict
+
+	rightAnswers map[string]int // of its quizzes and guesses, as in SyllabusPage
 }
 
 // mention is a name and where it occurs.
@@ -50,7 +52,8 @@ type section struct {
 func (e *edition) newDocument(file, name string) *document {
 	start := source.Start(file)
 	return &document{edition: e, Name: name, file: file, golden: mention{Pos: start},
-		ids: map[string]source.Pos{"content": start}, predicts: map[ast.Node]*predict{}}
+		ids: map[string]source.Pos{"content": start}, predicts: map[ast.Node]*predict{},
+		rightAnswers: map[string]int{}}
 }
 
 // parseDocument reads a page and resolves its inline markup.

@@ -126,6 +126,7 @@ func (l *layout) guideSteps(n ast.Node, items []ast.Node, g *guide.Guide) (steps
 		default:
 			step.Question = l.html(markdown.Children(blocks[0])...)
 			step.Choices, step.Right = l.choices(blocks[1], guess)
+			l.rightAnswers["guess#"+guess.ID] = guess.Right
 			blocks = blocks[2:]
 		}
 		step.Text = l.html(blocks...)

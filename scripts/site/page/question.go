@@ -38,6 +38,7 @@ func (l *layout) quiz(n *markdown.Directive) template.HTML {
 		a := l.answer(item)
 		if answers = append(answers, a); a.Right {
 			right++
+			l.rightAnswers[l.Name+"#"+n.Arg] = len(answers) - 1
 		}
 	}
 	if right != 1 || len(answers) < 2 {

@@ -5,26 +5,16 @@ import { Guide, guides } from "../../ui/guide/guide.js";
 import { playgroundPage } from "../../ui/player/kafka-notes.js";
 import { shareLink } from "../../ui/share-link.js";
 
-/** @import { Playground } from "../../ui/playground/playground.js" */
 /** @import { Translate } from "../../ui/types.js" */
 /** @import { Finding } from "./answer.js" */
 
-/** A guide without steps. It tells the whole story once, and rests on the problem. */
-class FindingGuide extends Guide {
-  /** @param {Finding} finding */
-  constructor({ script, keyEvent }) {
-    super({ steps: [], tracks: [{ script, first: 0, bounds: [0], commands: [] }] }, [],
-      { load: () => null, save() {} }, () => {});
-    this.tell = () => this.playground?.show(script, { key: keyEvent, isStory: true });
-  }
-
-  /**
-   * @override
-   * @param {Playground} playground
-   */
-  attach(playground) {
-    this.playground = playground;
-  }
+/**
+ * Returns a guide without steps, which only plays a script.
+ * @param {string} script
+ */
+function guideOf(script) {
+  const plan = { steps: [], tracks: [{ script, first: 0, bounds: [0], commands: [] }] };
+  return new Guide(plan, [], { load: () => null, save() {} }, () => {});
 }
 
 /**
@@ -32,11 +22,13 @@ class FindingGuide extends Guide {
  * @param {Finding} finding
  */
 export function findingView(t, finding) {
-  const { script } = finding;
+  const { script, keyEvent } = finding;
   const mount = (/** @type {HTMLElement} */ host) => {
-    const guide = new FindingGuide(finding);
+    const guide = guideOf(script);
+    // It tells the whole story once, and rests on the problem.
+    const tell = () => guide.target?.session.showGuided(script, { key: keyEvent, isStory: true });
     guides.set(host, guide);
-    host.addEventListener("klog-ready", guide.tell, { once: true });
+    host.addEventListener("klog-ready", tell, { once: true });
     host.addEventListener("klog-result",
       () => host.closest("li")?.scrollIntoView({ block: "nearest" }), { once: true });
   };

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { Actions } from "../../ui/actions.js";
 import { valueView } from "../../ui/batch-view.js";
 import { translator } from "../../ui/i18n.js";
 import { ActionBar } from "../../ui/playground/action-bar.js";
-import { Actions } from "../../ui/playground/actions.js";
 import "../support/controls.js";
 import "../support/messages.js";
 
@@ -17,10 +17,13 @@ const all = (node, tag) =>
 function actionsOf(...controls) {
   const brokers = [{ actor: "A", name: "A", up: false, ready: ["restart"] },
     { actor: "B", name: "B", up: true, ready: ["restart", "fsync", "elect-unclean"] }];
-  const playground = { t, controls, presses: new Set(), player: {}, layout: { hasStage: true },
-    context: { course: true, update() {} }, answer: { controls: { states: [{ brokers }] } } };
-  playground.actions = new Actions(playground);
-  return new ActionBar(playground);
+  const source = { controls, menus: [], views: ["picture"] };
+  const presses = [];
+  const session =
+    { press: (edit) => presses.push(edit), answer: { controls: { states: [{ brokers }] } } };
+  const bar = new ActionBar({ t, source, session, actions: new Actions(source, session, { t }),
+    context: { course: true, update() {} }, cluster: () => null });
+  return Object.assign(bar, { source, presses });
 }
 
 test("the unclean election's menu shows a broker that can win, until the reader chooses", () => {
@@ -28,7 +31,7 @@ test("the unclean election's menu shows a broker that can win, until the reader 
   const [{ props }] = all(actions.view(), "button");
   assert.equal(props["aria-disabled"], false);
   props.onclick();
-  assert.deepEqual([...actions.playground.presses].map(({ broker }) => broker), ["B"]);
+  assert.deepEqual(actions.presses.map(({ broker }) => broker), ["B"]);
   const chosen = (each) => all(each.view(), "select")[0].props.value;
   actions.set("broker", "A");
   assert.equal(chosen(actions), "A");
@@ -52,8 +55,8 @@ test("the selected record's own value is offered for a flip", () => {
 
 test("commands bring a menu only while it has a choice", () => {
   const actions = actionsOf("leave", "fsync");
-  const { state, playground } = actions;
-  playground.source = { menus: ["member", "broker"] };
+  const { state, source } = actions;
+  source.menus = ["member", "broker"];
   const consumers = [{ name: "ann", ready: [] }];
   Object.assign(state, { ready: [], consumer: "ann", consumers });
   const chosen = () => all(actions.view(), "select").map(({ props }) => props.value);

@@ -49,7 +49,7 @@ function assertFits(frame, lang, name) {
   });
 }
 
-const LESSON = { isLesson: true, isCompact: true, width: 380 };
+const LESSON = { isRow: true, isCompact: true, width: 380 };
 
 test("a lesson's axis has the longest wait and the fault, and no totals or table", () => {
   const frame = frameAt(killed, Infinity, LESSON);
@@ -242,7 +242,7 @@ const busyMember = (protocol, rate = "0") => [CLUSTER.replace("partitions=3", "p
   `consumer k2 --group g group.protocol=${protocol}`, "wait 15s",
   "load 6/s", `rate k2 ${rate}`, "wait 5s",
   `consumer k3 --group g group.protocol=${protocol}`, "wait 20s", "rate k2 50/s", "wait 15s"];
-const AS_LESSON = { isLesson: true, isCompact: true, isFinished: true };
+const AS_LESSON = { isRow: true, isCompact: true, isFinished: true };
 
 ciTest("a lesson draws who owns what, if a member joins while another is stuck", async () => {
   const wordsAt = (recording, ms) =>

@@ -133,8 +133,8 @@ test("free play has the controls that its script uses, their menus, and its cast
 test("the panel has all controls without an engine, and the used ones with it", async () => {
   const source = await read(h("klog-playground", { controls: "send crash undo embed" }));
   const context = { runningEngine: () => null };
-  const playground = { context, script: "send tea\n" };
-  const controls = () => currentEmbed(playground, source).attributes.controls;
+  const session = { script: "send tea\n" };
+  const controls = () => currentEmbed(context, session, source).attributes.controls;
   const afterRedraw = () => new Promise((resolve) => {
     context.update = () => resolve(controls());
     controls();
@@ -143,11 +143,11 @@ test("the panel has all controls without an engine, and the used ones with it", 
 
   context.runningEngine = () => engine;
   assert.equal(await afterRedraw(), "send undo");
-  playground.script = "crash\n";
+  session.script = "crash\n";
   assert.equal(await afterRedraw(), "crash undo");
 
   context.runningEngine = () => ({ call: () => Promise.reject(new Error("stopped")) });
-  playground.script = "send rice\n";
+  session.script = "send rice\n";
   assert.equal(await afterRedraw(), "send crash undo");
 });
 

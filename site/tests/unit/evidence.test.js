@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { CHARTS, chooseCharts } from "../../ui/evidence/catalogue.js";
+import { chooseCharts } from "../../ui/evidence/catalogue.js";
 import { ChartsPane } from "../../ui/evidence/charts-pane.js";
 import { timeText } from "../../ui/evidence/clock.js";
 import { LogsPane } from "../../ui/evidence/logs-pane.js";
@@ -11,9 +11,11 @@ import { readChart } from "../../ui/evidence/readings.js";
 import { groupsView } from "../../ui/evidence/tools.js";
 import { translator } from "../../ui/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
+import "../support/controls.js";
 import { catalogue } from "../support/messages.js";
 
 const t = translator("en");
+const CHARTS = __KLOG_EVIDENCE__.charts;
 const START_MS = 1_700_000_000_000;
 
 const event = (second, ...changes) => ({ timeMs: START_MS + second * 1000, changes });

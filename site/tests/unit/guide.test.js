@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { captionsOf } from "../../ui/guide/captions.js";
 import { Guide, SKIPPED } from "../../ui/guide/guide.js";
+import { LAYOUTS } from "../../ui/layouts.js";
 import { noteAfter } from "../../ui/player/captions.js";
 
 const track = (first, bounds, ...commands) =>
@@ -19,13 +20,15 @@ const PLAN = { tracks: [PLAIN, SWITCHED, WHAT_IF],
 const WORDS = PLAN.steps.map(() => ({ choices: [["One"], ["Two"]] }));
 
 /** A guide whose playground shows a script in which each command is one event. */
-function guideAt({ script, commands }, time, state) {
+function guideAt({ script, commands }, time, { session, player, isBusy = true } = {}) {
   const shows = [];
   const guide = new Guide(PLAN, WORDS, null, () => {});
   const recording = { steps: commands.map((command) => ({ command })), startOf: (step) => step };
-  guide.attach({ script, shown: { script }, cue: null, context: { controller: { isBusy: true } },
-    player: { recording, time, stepsDone: Math.floor(time), isPlaying: false },
-    show: (...call) => shows.push(call), ...state });
+  guide.attach({
+    session: { script, shown: { script }, showGuided: (...call) => shows.push(call), ...session },
+    player: { recording, time, stepsDone: Math.floor(time), layout: LAYOUTS.embed, ...player },
+    context: { controller: { isBusy } },
+  });
   return {
     shows,
     get start() {
@@ -59,8 +62,7 @@ test("the statuses follow the playhead", () => {
 
 test("in a lesson an earlier step shows its end at once, and the latest one replays", () => {
   const { press, shows } = guideAt(PLAIN, 4, {
-    player: { isLesson: true, time: 4, stepsDone: 4, recording: { startOf: (step) => step },
-      playhead: { target: 4, positionOf: (step) => step } },
+    player: { layout: LAYOUTS.lesson, playhead: { target: 4, positionOf: (step) => step } },
   });
   press(0);
   press(1);
@@ -82,9 +84,10 @@ test("the timeline leaves out a guide's setup", () => {
 });
 
 test("a press that waits for the engine shows on its step", () => {
-  const waiting = { shown: null, player: { recording: null }, cue: { range: { from: 3, to: 4 } } };
+  const waiting = { session: { shown: null, cue: { range: { from: 3, to: 4 } } },
+    player: { recording: null } };
   assert.equal(guideAt(PLAIN, 0, waiting).statuses, "done loading later later later");
-  const failed = { ...waiting, context: { controller: { isBusy: false } } };
+  const failed = { ...waiting, isBusy: false };
   assert.equal(guideAt(PLAIN, 0, failed).statuses, "next later later later later");
 });
 
@@ -107,18 +110,20 @@ test("a switch replays the story up to itself, either way", () => {
 /** A guide with a guess in its second step, whose playground jumps to the end of what it shows. */
 function guessing(stored = new Map()) {
   const steps = PLAN.steps.with(1, { track: 0, guess: { id: "teas", right: 1, on: ["A", "B"] } });
-  const guide = new Guide({ ...PLAN, steps }, WORDS,
+  const slider = { values: [1, 2], value: 1, script: "", run: "wait %n%s\n" };
+  const guide = new Guide({ ...PLAN, steps, slider }, WORDS,
     { load: (id) => stored.get(id) ?? null, save: (id, choice) => stored.set(id, choice) },
-    () => {});
-  const playground = { isGuided: true, show(script, { to }) {
+    () => {}, { words: {} });
+  const player = { recording: { startOf: (step) => step }, playhead: {}, layout: LAYOUTS.embed };
+  const session = { isGuided: true, showGuided(script, { to }) {
     const story = { steps: script.split("\n").map((text) => [{ text, key: true, weight: 1 }]) };
-    Object.assign(this, { script, shown: { script, story },
-      player: { recording: { startOf: (step) => step }, time: to, stepsDone: to, playhead: {} } });
+    Object.assign(this, { script, shown: { script, story } });
+    Object.assign(player, { time: to, stepsDone: to });
     guide.states();
   } };
-  guide.attach(playground);
-  playground.show(PLAIN.script, { to: 1 });
-  return { guide, playground, stored, state: () => guide.states()[1] };
+  guide.attach({ session, player });
+  session.showGuided(PLAIN.script, { to: 1 });
+  return { guide, session, player, stored, state: () => guide.states()[1] };
 }
 
 test("a guess comes before its step, and its answer is remembered", () => {
@@ -138,8 +143,8 @@ test("a guess comes before its step, and its answer is remembered", () => {
 });
 
 test("a guess that is skipped or played over can be made later", () => {
-  const { guide, playground, stored, state } = guessing();
-  playground.show(PLAIN.script, { to: 4 });
+  const { guide, session, stored, state } = guessing();
+  session.showGuided(PLAIN.script, { to: 4 });
   assert.ok(state().outcome);
   guide.press(0);
   assert.deepEqual([state().isAsking, state().outcome], [true, undefined]);
@@ -157,15 +162,26 @@ test("a step keeps its key sentence, and knows when a switch has changed its sto
 });
 
 test("a lesson keeps a step's note and drawing, until the next question is posed", () => {
-  const { guide, playground } = guessing();
+  const { guide, player } = guessing();
   guide.words = WORDS.map((words, i) =>
     ({ ...words, label: [], intro: [], question: [`Question ${i}`], note: [`Note ${i}`] }));
   for (const [step, sentence, keepsDrawing] of [[0, "Note 0", true], [1, "Question 1", false]]) {
     guide.press(step);
-    playground.player.isLesson = true;
-    const captions = captionsOf({ ...playground, guide });
-    assert.equal(noteAfter(captions, playground.player.time).text, sentence);
+    player.layout = LAYOUTS.lesson;
+    const captions = captionsOf(String, guide);
+    assert.equal(noteAfter(captions, player.time).text, sentence);
     assert.equal(guide.stageGuess().keepsDrawing, keepsDrawing);
     assert.ok(guide.stageGuess().choose);
   }
+});
+
+test("the slider marks no step as done, and asks no question again", () => {
+  const { guide } = guessing();
+  const statuses = () => guide.states().map(({ status }) => status).join(" ");
+  guide.slider.move(2);
+  assert.equal(statuses(), "next later later later later");
+  guide.press(0);
+  guide.slider.move(1);
+  assert.equal(statuses(), "done next later later later");
+  assert.ok(guide.states().every(({ isAsking }) => !isAsking));
 });

@@ -18,6 +18,8 @@ import { readLesson, textOf } from "../../ui/source/lesson.js";
 import { overlap } from "../../ui/stage/geometry.js";
 import { EXAMPLE } from "../support/incident.js";
 import { pattern, text } from "../support/messages.js";
+import { fakeStorage, workIn } from "../support/storage.js";
+import "../support/controls.js";
 
 const ALERT = '<p slot="alert" data-at="5s" data-clock="19:30" data-charts="lag">Slow.</p>';
 const SCRIPT = "<pre>producer till # @till\n# @now</pre>";
@@ -109,28 +111,27 @@ test("the embed code and the iframe describe the same incident", () => {
   assert.deepEqual(summaryOf(readIncident(framed)), summaryOf(incident));
 });
 
-function useStorage(stored = null) {
-  const setItem = (_, value) => {
-    stored = value;
-  };
-  const value = { getItem: () => stored, setItem };
-  Object.defineProperty(globalThis, "localStorage", { value, configurable: true });
+let storage;
+
+function useStorage(stored) {
+  storage = fakeStorage(stored && { "kaen-log playground /page id incident 811c9dc5": stored });
 }
 
-const attemptAt = (changes) => new Attempt("key", readIncident(elementOf(ALERT + changes)).changes);
+/** Opens the incident in a new tab. */
+const attemptAt = (changes) =>
+  new Attempt(workIn(storage), readIncident(elementOf(ALERT + changes)).changes);
 const labelsOf = (choices) => choices.map(({ label }) => label.text);
 
 test("stored choices follow their edits, and a fix with an edited choice is forgotten", () => {
   useStorage();
   const attempt = attemptAt(ACKS + RESTART);
   for (const change of attempt.changes) attempt.choose(change, change.choices[1]);
-  attempt.fix = attempt.chosen;
-  attempt.save();
+  attempt.keepVerdict(attempt.chosen, true);
 
   const reordered = attemptAt(RESTART + ACKS.replace(">all ", ">-1 "));
-  assert.deepEqual(labelsOf(reordered.fix), ["A", "-1"]);
+  assert.deepEqual(labelsOf(reordered.fixes[0]), ["A", "-1"]);
   const edited = attemptAt(ACKS.replace("acks=all", "acks=0") + RESTART);
-  assert.deepEqual([labelsOf(edited.chosen), edited.fix], [["A"], []]);
+  assert.deepEqual([labelsOf(edited.chosen), edited.fixes], [["A"], []]);
 });
 
 test("of two choices that exclude each other, the later one stays", () => {
@@ -146,11 +147,36 @@ test("of two choices that exclude each other, the later one stays", () => {
   assert.deepEqual(choose(0), [["all", "A"], ["unset"]]);
 });
 
+test("a second tab adds to the first one's work, and erases none of it", () => {
+  useStorage();
+  const tabs = [attemptAt(ACKS + RESTART), attemptAt(ACKS + RESTART)];
+  for (const [i, tab] of tabs.entries()) {
+    tab.keepHintsShown(2 - i);
+    tab.choose(tab.changes[i], tab.changes[i].choices[1]);
+    tab.countReplay();
+    tab.keepVerdict(tab.chosen, true);
+  }
+  const { fixes, replays, hintsShown } = attemptAt(ACKS + RESTART);
+  assert.deepEqual([fixes.map(labelsOf), replays, hintsShown], [[["A"], ["all"]], 2, 2]);
+  tabs[1].keepVerdict(tabs[1].chosen, false);
+  assert.deepEqual(tabs[0].fixes.map(labelsOf), [["all"]]);
+});
+
+test("two tabs keep one selection each", () => {
+  useStorage();
+  const [a, b] = [attemptAt(ACKS + RESTART), attemptAt(ACKS + RESTART)];
+  for (const [tab, i] of [[a, 0], [b, 1], [a, 1]]) {
+    tab.choose(tab.changes[i], tab.changes[i].choices[1]);
+  }
+  const { chosen, otherSelections } = attemptAt(ACKS + RESTART);
+  assert.deepEqual([chosen, ...otherSelections].map(labelsOf), [["all", "A"], ["A"]]);
+});
+
 test("damaged storage is a fresh start", () => {
   for (const stored of ["{", "null", "7", '{"chosen":1,"fix":[null],"replays":-2}']) {
     useStorage(stored);
-    const { chosen, fix, replays } = attemptAt(ACKS);
-    assert.deepEqual([chosen, fix, replays], [[], [], 0], stored);
+    const { chosen, fixes, replays } = attemptAt(ACKS);
+    assert.deepEqual([chosen, fixes, replays], [[], [], 0], stored);
   }
 });
 

@@ -22,7 +22,7 @@ function playerOf(recording) {
   const playhead = new Playhead(recording);
   const stage = new Stage(t, () => {});
   stage.load(recording);
-  return { t, recording, playhead, tracks: tracksOf(recording), stage, account: null,
+  return { t, recording, playhead, tracks: tracksOf(recording), picture: stage, account: null,
     limits: { first: 0, last: playhead.beats.length } };
 }
 

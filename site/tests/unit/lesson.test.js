@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { h } from "../../ui/dom.js";
-import { SavedScript, withSetup } from "../../ui/share-link.js";
+import { withSetup } from "../../ui/session/draft.js";
 import { readLesson, textOf } from "../../ui/source/lesson.js";
 import { sourceOf } from "../../ui/source/source.js";
 import "../support/controls.js";
@@ -60,20 +60,4 @@ test("steps continue the setup and the script, and each needs commands", async (
 test("a script from before a lesson had a setup gets it once, and keeps its other lines", () => {
   assert.equal(withSetup("a\nb\n", "a\nb\nc\n"), "a\nb\nc\n");
   assert.equal(withSetup("a\nb\n", "x\na\nb\nb\n"), "a\nb\nx\nb\n");
-});
-
-test("each version of a lesson keeps its own script, and a released one opens in any", () => {
-  const items = new Map([["k", "released"]]);
-  globalThis.localStorage = { getItem: (key) => items.get(key) ?? null,
-    setItem: (key, text) => items.set(key, text), removeItem: (key) => items.delete(key) };
-  const [one, two] = ["1", "2"].map((version) => new SavedScript("k", version, ""));
-  assert.deepEqual([one.load(), two.load(), two.earlier()], ["released", "released", null]);
-  one.save("first");
-  assert.deepEqual([two.load(), two.earlier()], [null, "first"]);
-  two.save(null);
-  two.save("second");
-  assert.deepEqual([one.load(), one.earlier(), two.load()], ["first", null, "second"]);
-  one.save(null);
-  two.save(null);
-  assert.deepEqual([...items], []);
 });

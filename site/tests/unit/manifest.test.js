@@ -39,9 +39,10 @@ const typeNamed = (name) => checker.getDeclaredTypeOfSymbol(checker.tryGetMember
 /** The sources that draw each element, beside the shared ones. */
 const VIEWS = {
   KlogDemo: ["ui/demo"],
-  KlogPlayground: ["ui/playground", "ui/incident", "ui/sweeps"],
+  KlogPlayground: ["ui/playground", "ui/incident", "ui/sweeps", "ui/guide", "ui/source",
+    "ui/editor.js", "ui/lesson-report.js"],
 };
-const SHARED = ["embed/component.js", "embed/fallback.js", "ui/controls.js", "ui/export.js",
+const SHARED = ["embed/component.js", "embed/fallback.js", "ui/controls.js", "ui/embed-this",
   "ui/player"];
 
 test("the exports are the module's", () => {

@@ -23,7 +23,7 @@ const STRIDE = isExhaustive ? 1 : 5;
 const WIDTHS = [288, 390, 1016, 320, 600, 762, 930];
 const CLUSTER = `config mode=kafka replicas=3 partitions=3 min.insync.replicas=2
 producer till\nconsumer k1 --group cooks --rate 2/s\nload 3/s\nwait 5s\n`;
-const LESSON = { isLesson: true, isCompact: true, width: 762,
+const LESSON = { isSimplified: true, isCompact: true, width: 762,
   without: ["elect", "load", "rate", "add-member", "leave", ...OF_PRODUCER, ...OF_GROUP] };
 
 let klog;

@@ -5,6 +5,7 @@ import test from "node:test";
 
 import { nextLesson } from "../../js/route.js";
 import { Progress } from "../../ui/saved/progress.js";
+import { Store } from "../../ui/saved/storage.js";
 
 /** @param {string} [text] what stands under the site's key */
 function storage(text) {
@@ -18,7 +19,7 @@ function storage(text) {
 }
 
 const of = (/** @type {Storage} */ store, build = "b1") =>
-  new Progress("/site/", build, () => store);
+  new Progress("/site/", build, new Store(() => store));
 
 test("what one page kept, another reads", () => {
   const store = storage();
@@ -40,7 +41,6 @@ test("solved exercises join what an earlier release stored, and outlive a build"
   first.keepSolved("primer");
   second.keepSolved("primer");
   second.keepSolved("04-fetch");
-  first.refresh();
   assert.deepEqual(first.solved, ["primer", "04-fetch"]);
   const later = of(store, "b2");
   assert.deepEqual([later.solved, later.answer("a")], [["primer", "04-fetch"], 1]);
@@ -123,6 +123,7 @@ test("a window that hears of another's clearing clears too, and writes nothing",
     const store = storage();
     const progress = of(store);
     progress.keepAnswer("a", 1);
+    if (isHeard) store.removeItem(key);
     Object.assign(store, { setItem: assert.fail, removeItem: assert.fail });
     let heard = 0;
     progress.onClear(() => heard++);
@@ -163,9 +164,9 @@ for (const text of ["", "null", "7", "[]", "{", '{"build":"b1","proved":"all","a
 }
 
 test("storage that throws is done without", () => {
-  const progress = new Progress("/site/", "b1", () => {
+  const progress = new Progress("/site/", "b1", new Store(() => {
     throw new Error("denied");
-  });
+  }));
   progress.prove("produce#acks", true);
   assert.equal(progress.hasProved("produce#acks"), true);
   progress.clear();

@@ -1,64 +1,57 @@
-// A playground with the cluster view and the real engine, without a page. The tests give it frames.
+// A session and a player with the cluster view and the real engine. The tests give them frames.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as turn } from "node:timers/promises";
 
-import { createGoRuntime } from "../../runtime/go-runtime.js";
+import { Actions } from "../../ui/actions.js";
 import { Cluster } from "../../ui/cluster/cluster.js";
 import { gistOf, textOf } from "../../ui/cluster/legs.js";
-import { Controller } from "../../ui/controller.js";
+import { translator } from "../../ui/i18n.js";
 import { headlineAfter } from "../../ui/player/key-event.js";
 import { readingMs } from "../../ui/player/pacing.js";
-import { Playground } from "../../ui/playground/playground.js";
-import { makeGo, programBytes } from "../support/host.js";
-import "../support/messages.js";
+import { Player } from "../../ui/player/player.js";
+import { GoalCheck } from "../../ui/playground/goal-check.js";
+import { verdictOf } from "../../ui/playground/verdict.js";
+import { showRun } from "../../ui/show-run.js";
+import { openSession } from "../support/session.js";
 
 const FRAME_MS = 100;
 const START = "config mode=kafka replicas=3\nproducer till\nload 2/s\n";
 const FAILURE = `${START}wait 5s\ncrash A\nwait 35s\n`;
 
-const engine = createGoRuntime(await WebAssembly.compile(programBytes()), makeGo);
 Object.assign(globalThis, { window: globalThis, document: new EventTarget(),
-  __KLOG_CONTENT__: { examples: {} }, location: { hash: "" },
   matchMedia: () => ({ matches: false }), requestAnimationFrame() {},
   IntersectionObserver: class { observe() {} disconnect() {} } });
 
-async function open(script, source) {
-  const [results, requests] = [[], []];
-  const controller = new Controller({ t: String, onChange() {}, onError: assert.ifError });
-  const playground = new Playground({ lang: "en", host: { dataset: {} }, controller,
-    addController() {}, update() {},
-    engine: { call(method, args) {
-      requests.push(args[1]);
-      return engine.call(method, args);
-    } },
-    async run() {
-      results.push(await controller.run((call) => playground.run(call)));
-      return results.at(-1);
-    } });
-  Object.assign(playground, { script,
-    source: { script, views: ["cluster"], controls: ["run"], ...source } });
-  const { player, runner } = playground.cluster = new Cluster(playground);
+async function open(script, { goal = "" } = {}) {
+  const player = new Player(translator("en"));
+  const { context, session, results, requests } = openSession({ script, goal }, { hooks: {
+    stepsBegun: () => player.stepsBegun,
+    onDisplay: (display) => showRun(player, display, {}),
+    judge: (answer) => verdictOf(player.t, { expected: null }, answer, {}),
+  } });
+  const actions = new Actions({ controls: ["run"], menus: [] }, session, player);
+  const { runner } = new Cluster({ context, session, player, actions, hasGoal: goal !== "" });
   const act = async (action) => {
     action();
     await turn();
   };
-  await act(() => playground.replay());
-  return { playground, player, runner, results, requests, act,
-    added: () => playground.script.slice(START.length).trim().replaceAll("\n", "; "),
-    press: (name, fields) => act(() => playground.presses.add({ edit: "button", name, ...fields })),
-    scrub: (ms) => player.scrubTo(player.recording.startMs + ms),
+  await act(() => session.replay());
+  return { session, player, runner, results, requests, act,
+    added: () => session.script.slice(START.length).trim().replaceAll("\n", "; "),
+    press: (name, fields) => act(() => session.press({ edit: "button", name, ...fields })),
+    scrub: (ms) => player.pacer.scrubTo(player.recording.startMs + ms),
     async watch(ms) {
       for (let spent = 0; spent < ms; spent += FRAME_MS) {
-        player.playhead.advance(FRAME_MS * player.speed);
+        player.playhead.advance(FRAME_MS * player.pacer.speed);
         await act(() => runner.wake());
       }
     } };
 }
 
 test("Run continues one recording, has one result, and each stretch is one Undo", async () => {
-  const { playground, player, runner, results, act, added, press, watch } = await open(START);
+  const { session, player, runner, results, act, added, press, watch } = await open(START);
   const { recording } = player;
   await act(() => runner.start());
   await watch(2500);
@@ -70,14 +63,14 @@ test("Run continues one recording, has one result, and each stretch is one Undo"
   assert.ok(player.recording === recording && player.isAtEnd);
   assert.equal(results.length, 2);
 
-  const replay = await open(playground.script);
+  const replay = await open(session.script);
   assert.equal(results[1].text, replay.results[0].text);
   assert.deepEqual(recording.stateAt(Infinity).totals,
     replay.player.recording.stateAt(Infinity).totals);
   for (const earlier of ["wait 3s; kill A", "wait 3s", ""]) {
     const picture = () =>
-      [player.clock.nowMs, player.recording.stateAt(player.time).actors.get("broker:A")];
-    playground.history.undo();
+      [player.playhead.nowMs, player.recording.stateAt(player.time).actors.get("broker:A")];
+    session.undo();
     const beforeReplay = picture();
     await turn();
     assert.deepEqual([added(), picture()], [earlier, beforeReplay]);
@@ -85,7 +78,7 @@ test("Run continues one recording, has one result, and each stretch is one Undo"
 });
 
 test("in the past, Run plays what was recorded, and a press cuts it off", async () => {
-  const { playground, runner, requests, act, added, press, scrub, watch } = await open(FAILURE);
+  const { session, runner, requests, act, added, press, scrub, watch } = await open(FAILURE);
   scrub(1000);
   await act(() => runner.start());
   await watch(2500);
@@ -93,9 +86,9 @@ test("in the past, Run plays what was recorded, and a press cuts it off", async 
   await press("stop", { broker: "B" });
   await watch(500);
   assert.equal(added(), "wait 3s; stop B; wait 1s");
-  await act(() => playground.history.undo());
-  await act(() => playground.history.undo());
-  assert.equal(playground.script, FAILURE);
+  await act(() => session.undo());
+  await act(() => session.undo());
+  assert.equal(session.script, FAILURE);
   assert.equal(runner.isRunning, false);
 });
 
@@ -119,30 +112,30 @@ test("while paused, a fault shows at once and waits for Run", async () => {
 });
 
 test("it runs on through a replay, and after another element has used the engine", async () => {
-  const { playground, player, runner, act, watch } = await open(START);
+  const { session, player, runner, act, watch } = await open(START);
   await act(() => runner.start());
   await watch(1500);
   await open("send tea\n");
   await watch(1000);
-  assert.equal(player.clock.nowMs - player.recording.startMs, 2500);
+  assert.equal(player.playhead.nowMs - player.recording.startMs, 2500);
   await act(() =>
-    playground.presses.add({ edit: "setting", name: "min.insync.replicas", value: "2" }));
+    session.press({ edit: "setting", name: "min.insync.replicas", value: "2" }));
   await watch(500);
-  assert.match(playground.script, /min.insync.replicas=2.*wait 4s\n$/s);
+  assert.match(session.script, /min.insync.replicas=2.*wait 4s\n$/s);
 });
 
 test("a tick that is under way is kept by Pause, and never overwrites typing", async () => {
-  const { playground, player, runner, act, added } = await open(START);
+  const { session, player, runner, act, added } = await open(START);
   await act(() => [runner.start(), runner.pause()]);
   assert.deepEqual([added(), player.isAtEnd], ["wait 1s", true]);
-  await act(() => [runner.start(), playground.type(`${START}kill`)]);
+  await act(() => [runner.start(), session.type(`${START}kill`)]);
   assert.deepEqual([added(), runner.isRunning], ["kill", false]);
-  await act(() => [playground.type(`${START}kil`), runner.start()]);
+  await act(() => [session.type(`${START}kil`), runner.start()]);
   assert.match(player.notice, /kil/);
 });
 
 test("an exercise is judged on Pause, and quick presses do not cut each other short", async () => {
-  const { playground, player, runner, results, act, added, press, watch } =
+  const { session, player, runner, results, act, added, press, watch } =
     await open(START, { goal: "wait 2s\nexpect isr=B,C\n" });
   await press("wait", { duration: "5s" });
   await press("stop", { broker: "A" });
@@ -151,9 +144,11 @@ test("an exercise is judged on Pause, and quick presses do not cut each other sh
   await watch(2500);
   await act(() => runner.pause());
   assert.deepEqual([results.at(-1).state, player.isAtEnd], ["solved", true]);
-  playground.check.play();
+  const check = new GoalCheck(player, () => ({}));
+  check.offer(session, false);
+  check.play();
   await watch(6000);
-  assert.equal(player.clock.nowMs - player.recording.startMs, 10_000);
+  assert.equal(player.playhead.nowMs - player.recording.startMs, 10_000);
   assert.equal(added(), "wait 5s; stop A; wait 3s");
 });
 
@@ -168,15 +163,15 @@ test("Run ends at the engine's limit, with its message", async () => {
 });
 
 test("a press in a guide follows the step that has played", async () => {
-  const { playground, act, added, press } = await open(FAILURE);
-  await act(() => playground.show(FAILURE, { from: 3, to: 4, key: "", isInstant: true }));
+  const { session, act, added, press } = await open(FAILURE);
+  await act(() => session.showGuided(FAILURE, { from: 3, to: 4, key: "", isInstant: true }));
   await press("kill", { broker: "C" });
   assert.equal(added(), "wait 5s; kill C");
 });
 
 test("an example and a guided step end on time, and every headline can be read", async () => {
   const { player } = await open(FAILURE);
-  const { clock, recording } = player;
+  const { playhead: clock, recording } = player;
   for (const [from, key, limitMs] of [[0, undefined, 18_000], [4, "headline", 6000]]) {
     player.play(from, Infinity, { key });
     let [shown, sinceMs, ms] = [clock.headline, 0, 0];

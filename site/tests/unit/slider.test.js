@@ -34,12 +34,12 @@ test("a slider's note follows the run that is shown, while its thumb is ahead", 
       h("p", null, h("b", null, "Teas"), "%n% is "),
       h("ul", null, h("li", { "slot": "note", "data-values": "1 3" }, "odd"),
         h("li", { "slot": "note", "data-values": "2" }, h("b", null, "even"))), ".")));
-  const playground = { script: "send t1\n", shown: { script: "send t1\n" } };
-  const slider = new Slider({ playground }, plan, words);
+  const session = { script: "send t1\n", shown: { script: "send t1\n" } };
+  const slider = new Slider({ target: { session } }, plan, words);
   assert.deepEqual([slider.isActive, slider.value, slider.note], [false, 1, []]);
 
-  playground.shown = slider.stops[1];
-  playground.script = slider.stops[2].script;
+  session.shown = slider.stops[1];
+  session.script = slider.stops[2].script;
   assert.equal(slider.value, 3);
   assert.equal(slider.note.map(textOf).join(""), "2 is even.");
 });

@@ -152,12 +152,12 @@ function checkTransactions({ copies, texts }, state) {
   }
 }
 
-function checkStory(name, story, { lang, width, buttons, arrange, isLesson }) {
+function checkStory(name, story, { lang, width, buttons, arrange, isSimplified }) {
   const recording = new Recording(story, story.steps.map(() => ({})));
   const stage = new Stage(translator(lang), () => {});
-  stage.load(recording, { isLesson });
+  stage.load(recording, { isSimplified });
   if (arrange) stage.story.arrange = arrange;
-  const height = Math.max(stage.height(width), isLesson && width > 600 ? 400 : 0);
+  const height = Math.max(stage.height(width), isSimplified && width > 600 ? 400 : 0);
   const members = new Set(recording.stateAt(Infinity).members.keys());
   const faults = (id) => id.startsWith("broker")
     ? Array(buttons).fill({ label: "Unplug", icon: "power" })
@@ -204,8 +204,8 @@ ciTest(isFull ? "every example" : "every third example", async () => {
     // An example's two languages get different widths.
     const isNarrow = (file.length % 2 === 1) === (lang === "en");
     for (const width of isExhaustive ? [320, 762] : [isNarrow ? 320 : 762]) {
-      const isLesson = file.length % 4 < 2;
-      assert.ok(checkStory(file, story, { lang, width, buttons: 2, isLesson }) > 0);
+      const isSimplified = file.length % 4 < 2;
+      assert.ok(checkStory(file, story, { lang, width, buttons: 2, isSimplified }) > 0);
     }
   }
 });
@@ -214,7 +214,7 @@ fullTest("every example as a lesson on a phone", async () => {
   for (const { file, lang, script } of examples) {
     const { story } = await klog.play(script, { lang, story: true });
     const [width, buttons] = [lang === "en" ? 390 : 320, file.length % 3];
-    assert.ok(checkStory(file, story, { lang, width, buttons, isLesson: true }) > 0);
+    assert.ok(checkStory(file, story, { lang, width, buttons, isSimplified: true }) > 0);
   }
 });
 
@@ -234,7 +234,7 @@ ciTest(`${RANDOM} random scripts`, async () => {
     const { script, story } = await playable(klog, randomScript(seed), lang);
     events += checkStory(`seed ${seed}:\n${script}`, story,
       { lang, width: WIDTHS[seed % WIDTHS.length], buttons: (seed >> 1) % 4,
-        isLesson: seed % 3 === 0 });
+        isSimplified: seed % 3 === 0 });
   }
   assert.ok(events > 20 * RANDOM, `only ${events} events`);
 });
@@ -259,7 +259,7 @@ ciTest("random scripts with transactions", async () => {
     checkStory(`seed ${seed}:\n${script}`, story,
       { lang, width: WIDTHS[(seed + 1) % WIDTHS.length], buttons: seed % 3 });
     checkStory(`seed ${seed} as a lesson:\n${script}`, story,
-      { lang, width: seed % 4 < 2 ? 390 : 320, buttons: seed % 3, isLesson: true });
+      { lang, width: seed % 4 < 2 ? 390 : 320, buttons: seed % 3, isSimplified: true });
     markers += story.steps.flat().filter(({ kind }) => kind === "write-marker").length;
   }
   assert.ok(markers > 0);

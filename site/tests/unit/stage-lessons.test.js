@@ -172,10 +172,10 @@ test("a section opens on the records of the one before, without its last error",
 });
 
 test("a lesson draws the page cache and the high watermark only where they matter", async () => {
-  for (const [isLesson, more, isDrawn] of
+  for (const [isSimplified, more, isDrawn] of
     [[true, [], false], [true, ["crash"], true], [false, [], true]]) {
     const { view, stage, recording, last } = await play("send tea", more);
-    stage.load(recording, { isLesson });
+    stage.load(recording, { isSimplified });
     const after = (kind) => view({ time: last(kind) + 1 }).words();
     assert.equal(after("append").includes("cache"), isDrawn);
     assert.equal(after("high-watermark").includes("high watermark 1"), isDrawn);
@@ -187,7 +187,7 @@ test("a lesson on sharing partitions leaves out lag and generation", async () =>
     "process", "commit"];
   for (const [more, hasLag] of [[[], true], [["consumer bo --group g", "rebalance"], false]]) {
     const { view, stage, recording } = await play(work, more);
-    stage.load(recording, { isLesson: true });
+    stage.load(recording, { isSimplified: true });
     assert.equal(view().words().includes("lag 0"), hasLag);
     assert.doesNotMatch(view().words().join(), /gen/);
   }
@@ -196,7 +196,7 @@ test("a lesson on sharing partitions leaves out lag and generation", async () =>
 test("a lesson flags the last stable offset only while a transaction is open", async () => {
   const { view, stage, recording } = await play("producer till --transactional", "txn begin",
     "send tea", "txn commit");
-  stage.load(recording, { isLesson: true });
+  stage.load(recording, { isSimplified: true });
   assert.ok(view({ time: recording.startOf(3) }).words().includes("last stable offset 0"));
   assert.doesNotMatch(view().words().join(), /stable|watermark|epoch/);
 });

@@ -14,7 +14,7 @@ const PHONE = { width: 390, height: 372 };
 async function lastScene(lines, frame) {
   const recording = await record(...lines);
   const stage = new Stage(translator("en"), () => {});
-  stage.load(recording, { isLesson: true });
+  stage.load(recording, { isSimplified: true });
   const scene = readScene(stage.view({ ...PHONE, time: recording.events.length, ...frame }));
   const of = (actor) => ({ within }) => within.actor?.includes(actor);
   return {

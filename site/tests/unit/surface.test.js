@@ -16,7 +16,7 @@ globalThis.ResizeObserver = function (callback) {
 
 /** Mounts a surface in a box that logs each read of its width, and each drawing. */
 function mount(name, width, log) {
-  const box = { width, clientHeight: 10, firstChild: null, append() {},
+  const box = { width, clientHeight: 10, isConnected: true, firstChild: null, append() {},
     get clientWidth() {
       log.push(`read ${name}`);
       return this.width;

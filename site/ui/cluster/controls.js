@@ -2,44 +2,40 @@
 
 import { controlOf } from "../control-table.js";
 
-/** @import { Cluster } from "./cluster.js" */
+/** @import { ClusterOptions } from "./cluster.js" */
+/** @import { Controls } from "./overview/overview.js" */
+/** @import { Runner } from "./runner.js" */
+/** @import { Settings } from "./settings.js" */
 
-/** @typedef {Record<string, string>} Fields names of a broker, member or producer */
-
-export class Controls {
-  /** @param {Cluster} cluster */
-  constructor(cluster) {
-    this.cluster = cluster;
-  }
-
-  /**
-   * Returns a control, or null if the lesson or its mode has none of that name.
-   * @param {string} name
-   * @param {Fields} fields
-   */
-  get(name, fields = {}) {
-    const { playground: { actions, presses }, player, settings } = this.cluster;
-    if (!actions.has(name) || (player.isTimed ? name === "elect" : !controlOf(name).isOnStage)) {
-      return null;
-    }
-    if (name === "consumer-settings") return settings.shortcutTo("consumer");
-    return { disabled: !this.isReady(name, fields), press: (more = {}) =>
-      presses.add({ ...fields, ...more, edit: "button", name }) };
-  }
-
+/**
+ * @param {Pick<ClusterOptions, "session" | "player" | "actions">
+ *   & { runner: Runner, settings: Settings }} parts
+ * @returns {Controls} without those that the lesson or its mode does not have
+ */
+export function overviewControls({ session, player, actions, runner, settings }) {
   /**
    * The engine describes only the end of the script. Elsewhere it refuses what cannot work.
-   * @private
-   * @param {string} name
-   * @param {Fields} fields
+   * @type {(name: string, fields: Record<string, string>) => boolean}
    */
-  isReady(name, { broker, member, producer }) {
-    const { playground: { actions: { state }, isGuided }, player, runner } = this.cluster;
+  function isReady(name, { broker, member, producer }) {
+    const { state } = actions;
     if (!state || runner.cut().atMs !== undefined) return true;
-    if (!player.isTimed && !isGuided && !player.isPlaying && !player.isAtEnd) return false;
+    if (!player.isTimed && actions.isRewound) return false;
     const actor = state.brokers.find((each) => each.name === broker)
       ?? state.consumers.find((each) => each.name === member)
       ?? state.producers.find((each) => each.name === producer);
     return (actor ?? state).ready.includes(name);
   }
+
+  return {
+    get(name, fields = {}) {
+      const suitsMode = player.isTimed ? name !== "elect" : controlOf(name).isOnStage;
+      if (!suitsMode || !actions.has(name)) return null;
+      if (name === "consumer-settings") return settings.shortcutTo("consumer");
+      return {
+        disabled: !isReady(name, fields),
+        press: (more = {}) => session.press({ ...fields, ...more, edit: "button", name }),
+      };
+    },
+  };
 }

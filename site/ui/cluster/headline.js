@@ -1,19 +1,13 @@
 // The clock and the sentence of a Kafka-mode story, which is mostly the engine's headline.
 
 import { h } from "../dom.js";
-import {
-  captionIn, clockText, narration, sentenceSize, spaceForCaptions,
-} from "../player/sentence.js";
+import { captionIn, clockText, narration, sentenceSize } from "../player/sentence.js";
 import { icon } from "../stage/marks.js";
 import { SILENCE, gistOf, textOf } from "./legs.js";
 
+/** @import { Player } from "../player/player.js" */
 /** @import { Translate } from "../types.js" */
-/** @import { ClusterPlayer } from "./player.js" */
 /** @import { ClockPlayhead } from "./playhead.js" */
-
-const SLOW_MS = 300;
-/** On a slow phone, ordinary ticks must not make the sentence flicker. */
-const SLOW_TICK_MS = 2000;
 
 /**
  * A running clock must be seen to move, so it keeps its seconds for an hour.
@@ -27,31 +21,18 @@ function timeText(t, ms) {
 }
 
 export class HeadlineRow {
-  /** @param {ClusterPlayer} player */
-  constructor(player) {
-    this.player = player;
-    /** @private what a screen reader was last told */
-    this.announced = SILENCE;
-    /** @private @type {Promise<unknown> | null} a reply that the reader has to wait for */
-    this.overdue = null;
-  }
+  #player;
+  #runner;
+  /** What a screen reader was last told. */
+  #announced = SILENCE;
 
   /**
-   * Says that the engine is at work, if it takes long.
-   * @param {Promise<unknown>} reply
-   * @param {boolean} isTick
+   * @param {Player} player
+   * @param {{ isAwaited: boolean, isOverdue: boolean }} runner
    */
-  waitFor(reply, isTick) {
-    const show = (/** @type {typeof reply | null} */ overdue) => {
-      this.overdue = overdue;
-      this.player.surfaces.sentence.draw();
-    };
-    const timer = window.setTimeout(() => show(reply), isTick ? SLOW_TICK_MS : SLOW_MS);
-    const end = () => {
-      window.clearTimeout(timer);
-      if (this.overdue === reply) show(null);
-    };
-    reply.then(end, end);
+  constructor(player, runner) {
+    this.#player = player;
+    this.#runner = runner;
   }
 
   /**
@@ -60,30 +41,30 @@ export class HeadlineRow {
    * @param {number} height
    */
   view(clock, width, height) {
-    const { player } = this;
-    const { t, notice, account, limits, cluster: { runner } } = player;
+    const player = this.#player;
+    const { isAwaited, isOverdue } = this.#runner;
+    const { t, notice, account, limits } = player;
     const isTold = notice || account || clock.told && clock.count > limits.first;
     const { mark = "", text = "" } = isTold ? narration(player) : {};
-    const words = this.overdue ? { lead: "", rest: t("cluster.player.working") }
+    const words = isOverdue ? { lead: "", rest: t("cluster.player.working") }
       : isTold ? { lead: mark, rest: text.trim() } : clock.headline;
-    if (!clock.followsClock || gistOf(words) !== gistOf(this.announced)) this.announced = words;
+    if (!clock.followsClock || gistOf(words) !== gistOf(this.#announced)) this.#announced = words;
     // The row grows for a record's journey.
     const size = mark ? 14 : sentenceSize(textOf(words), width, height);
-    const caption = this.overdue ? null : captionIn(player);
+    const caption = isOverdue ? null : captionIn(player);
     const mayScroll = width > 0 && size === 12;
     const ms = clock.nowMs - clock.recording.startMs;
     return [
       h("span", { class: "clock", title: t("player.clock") },
-        icon(this.overdue ? "wait" : runner.isAwaited ? "pause" : "clock", 16),
+        icon(isOverdue ? "wait" : isAwaited ? "pause" : "clock", 16),
         timeText(t, clock.followsClock ? ms - ms % 1000 : ms),
-        runner.isAwaited && h("small", null, t("cluster.player.paused"))),
+        isAwaited && h("small", null, t("cluster.player.paused"))),
       caption ? h("p", { class: "caption" }, caption.content)
-        : h("p", { class: !this.overdue && notice && "notice", vars: { size: `${size}px` },
+        : h("p", { class: !isOverdue && notice && "notice", vars: { size: `${size}px` },
           tabindex: mayScroll && 0, "aria-hidden": !mayScroll },
         words.lead && [h(mark ? "mark" : "b", null, words.lead), " "], words.rest),
       h("span", { "class": "announced", "aria-live": "polite" },
-        caption?.text ?? textOf(this.announced)),
-      spaceForCaptions(player),
+        caption?.text ?? textOf(this.#announced)),
     ];
   }
 }

@@ -63,6 +63,11 @@ export class ClockPlayhead extends Playhead {
   }
 
   /** @override */
+  get isAtEnd() {
+    return super.isAtEnd && this.nowMs === this.recording.endMs;
+  }
+
+  /** @override */
   get keyEvent() {
     return this.key && this.time >= this.key.index + 1 ? this.key.index : null;
   }

@@ -1,21 +1,24 @@
 // Run: asks the engine for more time whenever the playhead is about to run out, and applies the
 // reader's presses in between. A stretch of running is one task of the element's controller.
 
-import { extendAnswer } from "../../runtime/extend.js";
+import { IDLE } from "../controller.js";
 import { END, stay } from "../session/cue.js";
+import { showRefusal } from "../show-run.js";
+import { ClockPacer } from "./clock-pacer.js";
 
-/** @import { PlaygroundAnswer, PlaygroundEdit } from "../../runtime/internal.js" */
-/** @import { PartialAnswer, Refusal } from "../../runtime/internal.js" */
-/** @import { Playground } from "../playground/playground.js" */
+/** @import { PartialAnswer, PlaygroundAnswer, Refusal } from "../../runtime/internal.js" */
+/** @import { Range } from "../session/cue.js" */
+/** @import { Clock } from "../session/types.js" */
 /** @import { Call } from "../types.js" */
-/** @import { Cluster } from "./cluster.js" */
-
-/** @typedef {PlaygroundAnswer | PartialAnswer | Refusal} Reply */
+/** @import { ClusterOptions } from "./cluster.js" */
 
 const SECOND = 1000;
 /** How much of the reader's time the engine gets for a tick. */
 const AHEAD_MS = 200;
 const NOTICE_MS = 4000;
+const SLOW_MS = 300;
+/** On a slow phone, ordinary ticks must not make the sentence flicker. */
+const SLOW_TICK_MS = 2000;
 
 /**
  * Calls leave when the reader can no longer see an element. Returns the function that ends this.
@@ -33,149 +36,136 @@ function watchSight(element, leave) {
   };
 }
 
+/** @implements {Clock} */
 export class Runner {
-  /** @param {Cluster} cluster */
-  constructor(cluster) {
-    this.cluster = cluster;
-    this.playground = cluster.playground;
-    this.speed = 1;
-    /** this stretch has reached the end of what was recorded */
-    this.isLive = false;
-    /** lets the task look for work */
-    this.wake = () => {};
-    /** @private Undo has the script from before these ticks */
-    this.isRemembered = false;
-    /** @private @type {{ script: string, by: "press" | "limit" } | null} why it last stood still */
-    this.halt = null;
+  #options;
+  #session;
+  #player;
+  #refuseSetting;
+  #speed = 1;
+  #isLive = false;
+  #wake = () => {};
+  /** Undo has the script from before these ticks. */
+  #isRemembered = false;
+  /** @type {{ script: string, by: "press" | "limit" } | null} why it last stood still */
+  #halt = null;
+  /** @type {Promise<unknown> | null} a reply that the reader has to wait for */
+  #overdue = null;
+
+  /**
+   * @param {ClusterOptions} options
+   * @param {(refusal: string) => void} refuseSetting
+   */
+  constructor(options, refuseSetting) {
+    this.#options = options;
+    this.#session = options.session;
+    this.#player = options.player;
+    this.#refuseSetting = refuseSetting;
+    /** @readonly @type {ClockPacer} */
+    this.pacer = new ClockPacer(options.player, this);
   }
 
-  /** @returns {boolean} */
+  get isActive() {
+    return this.pacer.isTimed;
+  }
+
   get isOffered() {
-    return this.playground.player.isTimed && this.playground.controls.includes("run");
+    return this.isActive && this.#options.actions.has("run");
   }
 
-  /** @returns {boolean} */
+  /** Run is the filled button, and has its own speed. */
+  get isPrimary() {
+    return this.isOffered && !this.#options.hasGuide;
+  }
+
+  get speed() {
+    return this.isPrimary ? this.#speed : null;
+  }
+
   get isRunning() {
-    return this.cluster.player.clock?.isRunning ?? false;
+    return this.pacer.clock?.isRunning ?? false;
+  }
+
+  /** This stretch has reached the end of what was recorded. */
+  get isLive() {
+    return this.#isLive;
   }
 
   /** What the reader has just pressed has no consequences until time passes. */
   get isAwaited() {
-    return this.haltedBy === "press";
+    return this.#haltedBy === "press";
   }
 
   get isAtLimit() {
-    return this.haltedBy === "limit";
+    return this.#haltedBy === "limit";
   }
 
-  /** @private */
-  get haltedBy() {
-    const { script, player } = this.playground;
-    return this.halt?.script === script && player.isAtEnd && !player.isPlaying && this.halt.by;
+  /** The engine is taking long enough for the reader to be told. */
+  get isOverdue() {
+    return this.#overdue !== null;
   }
 
-  /** @private The player has the engine's own run of the script. */
-  get isCurrent() {
-    const { answer, shown, script, typingTimer } = this.playground;
-    return answer === shown && answer?.script === script && !typingTimer;
-  }
-
-  /** @private What keeps the script from going on, which a failed expectation does not. */
-  get error() {
-    return this.playground.errors.find(({ code }) => code !== "expect");
+  /** @param {number} speed */
+  setSpeed(speed) {
+    this.#speed = speed;
   }
 
   async start() {
-    const { playground, cluster: { player } } = this;
-    playground.check.close();
-    if (!this.isCurrent || playground.cue || !playground.hasRun) {
-      const cue = playground.typingTimer ? { range: END } : playground.cue ?? stay();
-      if (!await playground.start(cue)) return;
+    const session = this.#session;
+    this.#options.onRun?.();
+    if (!this.#isCurrent || session.cue || !session.verdict) {
+      const result = await session.start(session.isTyping ? { range: END } : session.cue ?? stay());
+      if (!result) return;
     }
-    const { error } = this;
-    if (error) return player.say(playground.t("play.error", error));
+    if (this.#error) return this.#player.say(this.#player.t("play.error", this.#error));
     if (!this.isOffered || this.isRunning) return;
-    this.isLive = this.isRemembered = false;
-    player.run();
-    void playground.context.controller.run((call) => this.drive(call));
+    this.#isLive = false;
+    this.#isRemembered = false;
+    this.pacer.run();
+    void this.#options.context.controller.run((call) => this.#drive(call));
   }
 
   pause() {
-    if (this.isRunning) this.playground.player.pause();
+    if (this.isRunning) this.#player.pause();
   }
 
-  /**
-   * @private
-   * @param {Call} call
-   */
-  async drive({ signal, onPhase }) {
-    const { playground } = this;
-    const { presses, context: { controller, host } } = playground;
-    const unwatch = watchSight(host, () => this.pause());
-    onPhase?.("running"); // once, and not for each tick
-    try {
-      while (this.isRunning && !controller.hasWaitingTask) {
-        if (presses.pending[0]) await presses.apply(presses.pending[0], { signal });
-        else if (this.needsTick) await this.tick(signal);
-        else await new Promise((resolve) => void (this.wake = () => resolve(null)));
-        signal.throwIfAborted();
-      }
-    } catch (error) {
-      this.pause();
-      throw error;
-    } finally {
-      unwatch();
-    }
-    if (!controller.hasWaitingTask && !playground.typingTimer) this.announce(null);
-    return playground.outcome;
+  /** Lets the task look for work. */
+  wake() {
+    this.#wake();
   }
 
-  /** @private */
-  get needsTick() {
-    const { clock, speed } = this.cluster.player;
-    return clock !== null && clock.recording.endMs - clock.nowMs <= AHEAD_MS * speed;
+  /** @type {Clock["waitFor"]} */
+  waitFor(reply, isTick) {
+    const show = (/** @type {typeof reply | null} */ overdue) => {
+      this.#overdue = overdue;
+      this.#player.surfaces.sentence.draw();
+    };
+    const timer = setTimeout(() => show(reply), isTick ? SLOW_TICK_MS : SLOW_MS);
+    const end = () => {
+      clearTimeout(timer);
+      if (this.#overdue === reply) show(null);
+    };
+    reply.then(end, end);
   }
 
-  /**
-   * @private
-   * @param {AbortSignal} signal
-   */
-  async tick(signal) {
-    const { playground, cluster: { player } } = this;
-    const { script } = playground;
-    const ms = SECOND * Math.ceil(AHEAD_MS * player.speed / SECOND);
-    this.isLive = true;
-    const reply = await playground.call({ edit: "run", ms, ...this.continuation() }, { signal });
-    signal.throwIfAborted();
-    if (playground.script !== script || playground.cue?.range) return;
-    if ("refusal" in reply) return this.refuse(reply);
-    if (!this.isRemembered) this.remember(reply);
-    this.isRemembered = true;
-    const { isRunning } = this;
-    const wasPausedAtEnd = !isRunning && player.isAtEnd;
-    this.take(reply);
-    if (wasPausedAtEnd) player.clock?.stopAt(Infinity);
-    if (!isRunning) player.report();
-    else if (!this.isRunning && !this.error) player.run(); // after a replay
-  }
-
-  /** Returns the field of a request that lets the engine answer with only what is new. */
+  /** @type {Clock["continuation"]} */
   continuation() {
-    const { answer, source } = this.playground;
-    const needsGoal = source?.goal && !this.isRunning;
-    return this.isCurrent && !needsGoal && answer?.events ? { after: answer.events } : {};
+    const { answer } = this.#session;
+    const needsGoal = this.#options.hasGoal && !this.isRunning;
+    return this.#isCurrent && !needsGoal && answer?.events ? { after: answer.events } : {};
   }
 
   /**
-   * Returns the time at which a press cuts the script. There is none at the end of the script or
-   * of a guided step, nor while an earlier press is on its way there.
-   * @returns {{ atMs?: number }}
+   * There is no cut at the end of the script or of a guided step, nor while an earlier press is on
+   * its way there.
+   * @type {Clock["cut"]}
    */
   cut() {
-    const { presses, cue, isGuided } = this.playground;
-    const { clock, isAtEnd, isPlaying, step, stepsDone } = this.cluster.player;
-    if (!clock || isAtEnd || cue?.range || !presses.isEmpty) return {};
-    if (clock.isRunning ? this.isLive : isPlaying && clock.isPress) return {};
+    const { presses, cue, isGuided } = this.#session;
+    const { isAtEnd, isPlaying, step, stepsDone } = this.#player;
+    const { clock } = this.pacer;
+    if (!clock || isAtEnd || cue?.range || presses.length > 0) return {};
+    if (clock.isRunning ? this.#isLive : isPlaying && clock.isPress) return {};
     const { recording, nowMs, count } = clock;
     if (isGuided && stepsDone > step && nowMs === recording.msAt(count)) return {};
     const wholeMs = Math.round(nowMs - (nowMs - recording.startMs) % SECOND);
@@ -184,89 +174,140 @@ export class Runner {
 
   /**
    * Takes the engine's reply to a press.
-   * @param {PlaygroundEdit["edit"]} edit
-   * @param {Reply} reply
+   * @type {Clock["accept"]}
    */
   accept(edit, reply) {
-    const { playground, isRunning, cluster: { player, settings } } = this;
+    const { isRunning, pacer } = this;
     if ("refusal" in reply) {
-      if (edit === "setting") return settings.refuse(reply.refusal);
-      return isRunning && !reply.isLimit ? this.mention(reply.refusal) : this.refuse(reply);
+      if (edit === "setting") return this.#refuseSetting(reply.refusal);
+      return isRunning && !reply.isLimit ? this.#mention(reply.refusal) : this.#refuse(reply);
     }
-    const wasWatching = player.clock?.followsClock && !player.clock.isPress;
-    if (edit !== "undo" && reply.script !== playground.script) this.remember(reply);
-    Object.assign(this, { isRemembered: false, isLive: true });
-    this.take(reply);
-    const { steps } = player.playhead.recording;
+    const wasWatching = pacer.clock?.followsClock && !pacer.clock.isPress;
+    this.#isRemembered = false;
+    this.#isLive = true;
+    this.#take(reply, edit !== "undo" && reply.script !== this.#session.script);
+    const { steps } = this.#player.playhead.recording;
     const takesTime = steps[reply.firstNew - 1]?.nowMs !== steps.at(-1)?.nowMs;
-    if (edit === "undo" || this.error) return this.announce(END);
+    if (edit === "undo" || this.#error) return this.#announce(END);
     if (!isRunning && edit === "button" && (takesTime || !this.isOffered)) {
-      return this.announce({ from: reply.firstNew });
+      return this.#announce({ from: reply.firstNew });
     }
-    player.scrubTo(Infinity);
-    if (isRunning) return player.run();
-    if (this.isOffered) this.halt = { script: reply.script, by: "press" };
+    pacer.scrubTo(Infinity);
+    if (isRunning) return pacer.run();
+    if (this.isOffered) this.#halt = { script: reply.script, by: "press" };
     if (this.isOffered && wasWatching) void this.start();
-    else this.announce(null);
+    else this.#announce(null);
   }
 
-  /**
-   * @private
-   * @param {Refusal} reply
-   */
-  refuse({ refusal, isLimit }) {
-    const { player, script } = this.playground;
-    if (isLimit) this.halt = { script, by: "limit" };
-    player.pause();
-    player.say(refusal);
+  get #haltedBy() {
+    const { isAtEnd, isPlaying } = this.#player;
+    return this.#halt?.script === this.#session.script && isAtEnd && !isPlaying && this.#halt.by;
+  }
+
+  /** The player has the engine's own run of the script. */
+  get #isCurrent() {
+    const { answer, shown, script, isTyping } = this.#session;
+    return answer === shown && answer?.script === script && !isTyping;
+  }
+
+  /** What keeps the script from going on, which a failed expectation does not. */
+  get #error() {
+    return this.#session.errors.find(({ code }) => code !== "expect");
+  }
+
+  get #needsTick() {
+    const { clock, speed } = this.pacer;
+    return clock !== null && clock.recording.endMs - clock.nowMs <= AHEAD_MS * speed;
+  }
+
+  /** @param {Call} call */
+  async #drive({ signal, onPhase }) {
+    const session = this.#session;
+    const { controller, host } = this.#options.context;
+    const unwatch = watchSight(host, () => this.pause());
+    onPhase?.("running"); // once, and not for each tick
+    try {
+      while (this.isRunning && !controller.hasWaitingTask) {
+        if (session.presses.length > 0) await session.applyPress({ signal });
+        else if (this.#needsTick) await this.#tick(signal);
+        else await this.#sleep();
+        signal.throwIfAborted();
+      }
+    } catch (error) {
+      this.pause();
+      throw error;
+    } finally {
+      unwatch();
+    }
+    if (!controller.hasWaitingTask && !session.isTyping) this.#announce(null);
+    return session.verdict ?? IDLE;
+  }
+
+  /** @returns {Promise<void>} */
+  #sleep() {
+    return new Promise((resolve) => {
+      this.#wake = resolve;
+    });
+  }
+
+  /** @param {AbortSignal} signal */
+  async #tick(signal) {
+    const session = this.#session;
+    const { script } = session;
+    const ms = SECOND * Math.ceil(AHEAD_MS * this.pacer.speed / SECOND);
+    this.#isLive = true;
+    const reply = await session.request({ edit: "run", ms, ...this.continuation() }, { signal });
+    signal.throwIfAborted();
+    if (session.script !== script || session.cue?.range) return;
+    if ("refusal" in reply) return this.#refuse(reply);
+    const wasRunning = this.isRunning;
+    const wasPausedAtEnd = !wasRunning && this.#player.isAtEnd;
+    this.#take(reply, !this.#isRemembered);
+    this.#isRemembered = true;
+    if (wasPausedAtEnd) this.pacer.clock?.stopAt(Infinity);
+    if (!wasRunning) this.#player.report();
+    else if (!this.isRunning && !this.#error) this.pacer.run(); // after a replay
+  }
+
+  /** @param {Refusal} reply */
+  #refuse({ refusal, isLimit }) {
+    if (isLimit) this.#halt = { script: this.#session.script, by: "limit" };
+    showRefusal(this.#player, refusal);
   }
 
   /**
    * Shows a notice while it runs on, and then the headline again.
-   * @private
    * @param {string} text
    */
-  mention(text) {
-    const { player } = this.playground;
+  #mention(text) {
+    const player = this.#player;
     player.say(text);
-    window.setTimeout(() => player.notice === text && player.say(""), NOTICE_MS);
+    setTimeout(() => player.notice === text && player.say(""), NOTICE_MS);
   }
 
   /**
-   * A replay can take seconds. If a reply only adds to the story, Undo finds its picture there.
-   * @private
-   * @param {Reply} reply
+   * Gives a reply to the session, and its new events to the player.
+   * @type {(reply: PlaygroundAnswer | PartialAnswer, isUndoable: boolean) => void}
    */
-  remember(reply) {
-    const { player } = this.cluster;
-    const { endMs, steps: { length } } = player.playhead.recording;
-    this.playground.history.remember("from" in reply ? () => player.scrubTo(endMs, length)
-      : undefined);
-  }
-
-  /**
-   * Makes a reply's script the reader's, and gives its events to the player.
-   * @private
-   * @param {PlaygroundAnswer | PartialAnswer} reply
-   */
-  take(reply) {
-    const { playground, cluster: { player } } = this;
-    playground.save(reply.script);
-    if (!("from" in reply)) return playground.display(playground.answer = reply, null);
-    const answer = extendAnswer(/** @type {PlaygroundAnswer} */ (playground.answer), reply);
-    playground.answer = playground.shown = answer;
-    if (answer.story) player.recording?.append(answer.story, answer.steps);
-    player.clock?.catchUp();
+  #take(reply, isUndoable) {
+    const { recording } = this.#player.playhead;
+    const { endMs, steps: { length } } = recording;
+    const isPartial = "from" in reply;
+    // A replay can take seconds. If a reply only adds to the story, Undo finds its picture there.
+    const rewind = isPartial ? () => this.pacer.scrubTo(endMs, length) : undefined;
+    this.#session.advance(reply, { isUndoable, rewind });
+    const { shown } = this.#session;
+    if (!isPartial || !shown?.story) return;
+    recording.append(shown.story, shown.steps);
+    this.pacer.clock?.catchUp();
   }
 
   /**
    * Gives the script its verdict, and the page its result. Only a goal needs the engine for that.
-   * @private
-   * @param {import("../session/cue.js").Range | null} range
+   * @param {Range | null} range
    */
-  announce(range) {
-    const { playground } = this;
-    const isAnswered = !playground.source?.goal || playground.answer?.goal !== undefined;
-    void playground.start({ range, isAnswered });
+  #announce(range) {
+    const isAnswered = !this.#options.hasGoal || this.#session.answer?.goal !== undefined;
+    void this.#session.start({ range, isAnswered });
   }
 }

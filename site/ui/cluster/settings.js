@@ -5,7 +5,7 @@ import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
 
 /** @import { PanelSetting } from "../../runtime/internal.js" */
-/** @import { Playground } from "../playground/playground.js" */
+/** @import { ClusterOptions } from "./cluster.js" */
 
 /** With more scopes than this, the panel shows one at a time. */
 const MAX_SCOPES_AT_ONCE = 2;
@@ -13,10 +13,12 @@ const MAX_SCOPES_AT_ONCE = 2;
 const MAX_SHORT_CHOICE = 12;
 
 export class Settings {
-  /** @param {Playground} playground */
-  constructor(playground) {
-    this.playground = playground;
-    this.t = playground.t;
+  #parts;
+
+  /** @param {Pick<ClusterOptions, "context" | "session" | "player" | "actions">} parts */
+  constructor(parts) {
+    this.#parts = parts;
+    this.t = parts.player.t;
     /** @private @type {HTMLElement | null} the button, while the panel is open */
     this.opener = null;
     /** @private the last choice, and why it was refused */
@@ -27,14 +29,14 @@ export class Settings {
 
   /** @private */
   get controls() {
-    const { shown, answer } = this.playground;
+    const { shown, answer } = this.#parts.session;
     return (shown ?? answer)?.controls;
   }
 
   /** @returns {PanelSetting[]} the rows that the lesson's controls offer */
   get rows() {
     const all = this.controls?.settings ?? [];
-    return all.filter(({ control }) => this.playground.actions.has(control));
+    return all.filter(({ control }) => this.#parts.actions.has(control));
   }
 
   /** @private The scopes in which the reader can change something. */
@@ -49,7 +51,7 @@ export class Settings {
   shortcutTo(scope) {
     if (!this.scopes.includes(scope)) return null;
     const press = () => {
-      const root = this.playground.context.host.shadowRoot;
+      const root = this.#parts.context.host.shadowRoot;
       const buttons = [...root?.querySelectorAll(".opens-settings") ?? []];
       const visible = buttons.find((each) => each.clientWidth > 0) ?? buttons[0];
       this.scope = scope;
@@ -66,7 +68,7 @@ export class Settings {
   /** @param {string} refusal of the last choice */
   refuse(refusal) {
     this.last.refusal = refusal;
-    if (!this.opener) this.playground.player.say(refusal);
+    if (!this.opener) this.#parts.player.say(refusal);
     this.redraw(".refusal:not(:empty)", (element) => element.scrollIntoView({ block: "nearest" }));
   }
 
@@ -109,7 +111,7 @@ export class Settings {
   tab(scope, chosen) {
     return button(this.t(`cluster.settings.${scope}`), () => {
       this.scope = scope;
-      this.playground.context.update();
+      this.#parts.context.update();
     }, { "aria-pressed": scope === chosen });
   }
 
@@ -118,13 +120,14 @@ export class Settings {
    * @param {PanelSetting} setting
    */
   row({ name, scope, value, choices, isLocked, offBy }) {
-    const { t, last, playground: { presses } } = this;
-    const pending = presses.pending.filter((each) => each.edit === "setting")
+    const { t, last } = this;
+    const { session } = this.#parts;
+    const pending = session.presses.filter((each) => each.edit === "setting")
       .findLast((each) => each.name === name && each.scope === scope);
     const id = `${scope} ${name}`;
     const onchange = (/** @type {any} */ { target }) => {
       this.last = { id, refusal: "" };
-      presses.add({ edit: "setting", scope, name, value: target.value });
+      session.press({ edit: "setting", scope, name, value: target.value });
     };
     const meaning = offBy ? t("cluster.settings.off-by", { name: offBy })
       : t(`cluster.settings.about.${name}`);
@@ -150,7 +153,7 @@ export class Settings {
   close() {
     this.opener?.focus();
     this.opener = null;
-    this.playground.context.update();
+    this.#parts.context.update();
   }
 
   /**
@@ -159,7 +162,7 @@ export class Settings {
    * @param {(element: HTMLElement) => void} then
    */
   redraw(selector, then) {
-    const { context } = this.playground;
+    const { context } = this.#parts;
     context.update();
     window.requestAnimationFrame(() => {
       const element = context.host.shadowRoot?.querySelector(`.settings-panel ${selector}`);

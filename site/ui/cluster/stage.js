@@ -2,98 +2,130 @@
 
 import { button } from "../controls.js";
 import { h } from "../dom.js";
+import { selectRecord } from "../player/selection.js";
 import { icon } from "../stage/marks.js";
 import { choosePicture, shapeOf } from "./choice.js";
 import { Overview } from "./overview/overview.js";
 import { Records } from "./records.js";
 
-/** @import { Stage } from "../stage/stage.js" */
-/** @import { ClusterPlayer } from "./player.js" */
+/** @import { Player } from "../player/player.js" */
+/** @import { Picture } from "../player/types.js" */
+/** @import { Controls } from "./overview/overview.js" */
+/** @import { Runner } from "./runner.js" */
 
-/** The height of the strip with the way back, as in player.css. */
-export const STRIP = 32;
+/** The height of the row with the way back, as in player.css. */
+const HEADER_HEIGHT = 32;
 
-export class ClusterStage extends Records {
-  /** @param {ClusterPlayer} player */
-  constructor(player) {
-    super(player.t, () => player.surfaces.stage.draw());
-    this.player = player;
-    this.overview = new Overview(this.t, this.update);
-    /** @private @type {import("./choice.js").Shape} */
-    this.shape = { partitions: new Set(), isReplicated: false };
-  }
-
-  /**
-   * @override
-   * @type {Stage["load"]}
-   */
-  load(recording, options) {
-    super.load(recording, options);
-    this.overview.load(recording, options);
-    this.shape = shapeOf(recording);
-  }
+/** @implements {Picture} */
+export class ClusterStage {
+  #player;
+  #runner;
+  #controls;
+  #records;
+  #overview;
+  /** A partition, "overview", or "" for the story's default. */
+  #opened = "";
+  /** @type {import("./choice.js").Shape} */
+  #shape = { partitions: new Set(), isReplicated: false };
 
   /**
-   * @private
-   * @returns {Partial<import("./overview/overview.js").Frame>}
+   * @param {Player} player
+   * @param {Pick<Runner, "pacer" | "isOffered">} runner
+   * @param {Controls} controls
    */
-  get overviewOptions() {
-    const { isCompact, isLesson, cluster: { controls, runner } } = this.player;
-    return { isCompact, isLesson, controls, offersRun: runner.isOffered };
+  constructor(player, runner, controls) {
+    const update = () => player.surfaces.stage.draw();
+    this.#player = player;
+    this.#runner = runner;
+    this.#controls = controls;
+    this.#records = new Records(player.t, update);
+    this.#overview = new Overview(player.t, update);
   }
 
   get choice() {
-    return choosePicture(this.shape, this.player);
+    const { isTimed, hasAxis } = this.#runner.pacer;
+    return choosePicture(this.#shape, { isTimed, hasAxis, opened: this.#opened });
+  }
+
+  /** @param {string} view */
+  open(view) {
+    this.#opened = view;
   }
 
   /**
-   * @override
-   * @type {Stage["height"]}
+   * Opens a record's partition, and says what became of it.
+   * @param {string} record
    */
-  height(width, ...rest) {
-    if (!this.choice.showsOverview) return super.height(width, ...rest);
-    return this.overview.height(width, this.overviewOptions);
+  trace(record) {
+    const { recording, count } = this.#player.playhead;
+    const { partition, ...selected } = selectRecord(recording, record, count);
+    if (partition) this.open(partition);
+    this.#player.select(selected);
   }
 
-  /**
-   * @override
-   * @type {Stage["view"]}
-   */
+  /** @type {Picture["load"]} */
+  load(recording, options) {
+    this.#records.load(recording, options);
+    this.#overview.load(recording, options);
+    this.#shape = shapeOf(recording);
+  }
+
+  /** @param {string} actor */
+  iconOf(actor) {
+    return this.#records.iconOf(actor);
+  }
+
+  /** @type {(name: string, width: number) => string} */
+  fitName(name, width) {
+    return this.#records.fitName(name, width);
+  }
+
+  /** @param {number} width */
+  height(width) {
+    if (!this.choice.showsOverview) return this.#records.height(width);
+    return this.#overview.height(width, this.#overviewOptions);
+  }
+
+  /** @type {Picture["view"]} */
   view(frame) {
-    const { isPlaying, clock } = this.player;
-    if (!this.choice.showsOverview) {
-      const isCalm = Boolean(frame.isCalm || clock?.followsClock);
-      return super.view({ ...frame, isCalm, partition: this.choice.partition });
+    const { showsOverview, partition } = this.choice;
+    if (!showsOverview) {
+      const isCalm = Boolean(frame.isCalm || this.#runner.pacer.clock?.followsClock);
+      return this.#records.view({ ...frame, isCalm, partition });
     }
-    return this.overview.view({ ...frame, ...this.overviewOptions, isRunning: isPlaying,
-      ...!frame.isFile && { onOpen: this.onOpen } });
+    return this.#overview.view({ ...frame, ...this.#overviewOptions,
+      isRunning: this.#player.isPlaying, ...!frame.isFile && { onOpen: this.#onOpen } });
   }
 
   /** Returns the way back to the overview, if there is one. */
-  stripView() {
+  header() {
     const { showsOverview, opensOnOverview, partition: id } = this.choice;
-    if (showsOverview || !opensOnOverview && !(id && this.shape.isReplicated)) return null;
-    return h("div", { class: "way-back" },
-      button([icon("down", 16), this.t("cluster.player.overview")],
-        () => this.turnTo("overview", `button[data-partition="${id}"]`), { class: "tool" }),
+    if (showsOverview || !opensOnOverview && !(id && this.#shape.isReplicated)) return null;
+    const view = h("div", { class: "way-back" },
+      button([icon("down", 16), this.#player.t("cluster.player.overview")],
+        () => this.#turnTo("overview", `button[data-partition="${id}"]`), { class: "tool" }),
       h("b", { translate: "no" }, id));
+    return { view, height: HEADER_HEIGHT };
   }
 
-  /** @private */
-  onOpen = (/** @type {string} */ partition) => this.turnTo(partition, ".way-back button");
+  get #overviewOptions() {
+    const { isSimplified, transport } = this.#player.layout;
+    return { isSimplified, isCompact: transport !== "full", controls: this.#controls,
+      offersRun: this.#runner.isOffered };
+  }
+
+  #onOpen = (/** @type {string} */ partition) => this.#turnTo(partition, ".way-back button");
 
   /**
-   * @private
-   * @param {string} picture
+   * @param {string} view
    * @param {string} selector of what takes the focus, since the pressed button goes
    */
-  turnTo(picture, selector) {
-    const { player } = this;
+  #turnTo(view, selector) {
+    const player = this.#player;
     const { element } = player.surfaces.stage;
-    player.opened = picture;
+    this.open(view);
     if (player.selected) player.select(null);
-    this.update();
-    player.transport.surface.draw();
+    player.draw();
     /** @type {HTMLElement | null | undefined} */ (element?.querySelector(selector)
       ?? element?.querySelector("button"))?.focus();
   }

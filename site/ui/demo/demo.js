@@ -6,12 +6,14 @@ import { attributeOf, isOn } from "../attributes.js";
 import { CODE, Disclosure, button, scroller, statusLine, toggle } from "../controls.js";
 import { differenceText, differenceView } from "../difference.js";
 import { h } from "../dom.js";
-import { EmbedPanel } from "../export.js";
-import { frame, hasLessonLayout } from "../frame.js";
+import { EmbedPanel } from "../embed-this/panel.js";
+import { frame } from "../frame.js";
 import { shorten, translator } from "../i18n.js";
-import { fullScreenButton, slide } from "../present/slide.js";
+import { chooseLayout } from "../layouts.js";
+import { fullScreenButton } from "../present/full-screen-button.js";
+import { slide } from "../present/slide.js";
 import { hexDump, sectionsView } from "./output.js";
-import { DemoPlayer } from "./story.js";
+import { DemoStory } from "./story.js";
 import { compareOutput } from "./verdict.js";
 
 /** @import { KlogDemoElement } from "../../embed/element.mjs" */
@@ -50,7 +52,7 @@ export class Demo {
     this.previews = {};
     const hasEvents = this.data.sections.some(({ id, hasEvents: has }) =>
       has && (!this.host.section || id === this.host.section));
-    this.player = hasEvents ? new DemoPlayer(this.t, this.host.section, context.update) : null;
+    this.story = hasEvents ? new DemoStory(this.t, this.host.section, context.update) : null;
     /** the language of the visible tab */
     this.tab = context.lang;
     this.isExact = false;
@@ -71,13 +73,13 @@ export class Demo {
       const text = this.host.getAttribute(attributeOf(json)) ?? golden;
       return [json, kind === "bool" ? isOn(text) : text];
     }));
-    this.player?.rewind(this.input().options);
+    this.story?.rewind(this.input().options);
   }
 
   clear() {
     this.outputs = null;
     this.invalid = undefined;
-    this.player?.rewind(this.input().options);
+    this.story?.rewind(this.input().options);
   }
 
   /**
@@ -88,7 +90,7 @@ export class Demo {
     const { options } = this.input();
     const { signal } = new AbortController();
     this.callShown(options, { signal })
-      .then((result) => this.player?.open(result, options, this.input().options), () => {});
+      .then((result) => this.story?.open(result, options, this.input().options), () => {});
   }
 
   /**
@@ -98,25 +100,26 @@ export class Demo {
    */
   callShown(options, call) {
     const { engine, lang } = this.context;
-    return callDemo(engine, this.host.demo, { ...options, lang, story: !!this.player }, call);
+    return callDemo(engine, this.host.demo, { ...options, lang, story: !!this.story }, call);
   }
 
   async open() {
     await this.context.run();
-    this.player?.rewind(this.input().options);
+    this.story?.rewind(this.input().options);
   }
 
   walk() {
-    return this.player?.walk() ?? null;
+    return this.story?.walk() ?? null;
   }
 
-  get isSlide() {
-    return this.host.present && this.player !== null;
+  /** A section without events has nothing to present. */
+  get layout() {
+    return chooseLayout(this.host, { hasStage: this.story !== null || !this.host.present });
   }
 
-  /** In the course, Run and the flags are in the heading of the golden output. */
+  /** In the course, Run and the flags are in the heading of the golden output. A slide has none. */
   get placesControls() {
-    return hasLessonLayout(this.host);
+    return this.layout.frame !== "embed";
   }
 
   /** Refuses an unknown demo or section, so that the default is not mistaken for it. */
@@ -146,7 +149,7 @@ export class Demo {
     this.outputs = { th, [lang]: shown };
     this.runs++;
     if (!shown.difference && th.difference) this.tab = "th";
-    this.player?.play(translated, options);
+    this.story?.play(translated, options);
 
     const difference = shown.difference ?? th.difference;
     /** @type {State} */
@@ -193,11 +196,12 @@ export class Demo {
   }
 
   render() {
-    const { t, tab, host, context, data } = this;
-    if (this.isSlide) {
+    const { t, tab, host, context, data, layout } = this;
+    this.story?.player.setLayout(layout);
+    if (layout.frame === "slide") {
       const [{ controller }, poster] = [context, context.poster()];
-      const player = [this.player?.view({ isFitted: true, empty: controller.status, poster }),
-        !poster && !this.player?.isLoaded && h("p", { class: "paper note" }, t("run.unprinted")),
+      const player = [this.story?.view({ empty: controller.status, poster }),
+        !poster && !this.story?.isLoaded && h("p", { class: "paper note" }, t("run.unprinted")),
         h("div", { class: "feedback" }, statusLine(controller))];
       return slide(t, context, { player, walk: this.walk() });
     }
@@ -215,7 +219,7 @@ export class Demo {
   lessonView(output) {
     const { t, context } = this;
     const tools = () => this.toolsView(output);
-    const boxes = this.player?.lessonView(context, tools);
+    const boxes = this.story?.lessonView(context, tools);
     const golden = h("div", { class: "card printed" },
       h("div", { class: "printed-head" }, h("b", null, t("lesson.golden")), context.controls()),
       this.outputView(output), this.tabsView());
@@ -228,10 +232,10 @@ export class Demo {
    * @param {Output} output
    */
   embeddedView(output) {
-    const player = this.player?.isLoaded ? this.player : null;
+    const story = this.story?.isLoaded ? this.story : null;
     const printed = h("div", { class: "card printed" }, this.tabsView(), this.outputView(output));
-    return frame({ player: player?.view({ extra: fullScreenButton(this.t, this.context) }),
-      lanes: player?.lanesView(), details: [printed, this.toolsView(output)], state: "demo" });
+    return frame({ player: story?.view({ extra: fullScreenButton(this.t, this.context) }),
+      lanes: story?.lanesView(), details: [printed, this.toolsView(output)], state: "demo" });
   }
 
   /** @private Chooses the output's language, and whether it is shown as exact text. */
@@ -267,8 +271,8 @@ export class Demo {
    * @param {Output} output
    */
   toolsView(output) {
-    const { t, context, player } = this;
-    return h("div", { class: "extras" }, player?.isLoaded && player.toolsView(),
+    const { t, context, story } = this;
+    return h("div", { class: "extras" }, story?.isLoaded && story.toolsView(),
       this.outputs && this.bytesPanel.render(t("demo.bytes"), () =>
         scroller(t("demo.bytes"), h("pre", CODE, hexDump(output.bytes))), { part: "bytes" }),
       context.course?.embed && this.embedPanel.view(t, context,

@@ -1,6 +1,6 @@
 // Shows a demo's story in a player: one section, or all of them.
 
-import { LessonPlayer } from "../lesson-frame.js";
+import { LessonFrame } from "../lesson-frame.js";
 import { Player } from "../player/player.js";
 import { storyWalk } from "../present/walks.js";
 
@@ -10,7 +10,7 @@ import { storyWalk } from "../present/walks.js";
 
 /** @typedef {{ result: DemoResult, flags: string }} Run flags: the options, as JSON */
 
-export class DemoPlayer {
+export class DemoStory {
   /**
    * @param {Translate} t
    * @param {string | null} section
@@ -19,8 +19,8 @@ export class DemoPlayer {
   constructor(t, section, update) {
     this.t = t;
     this.section = section;
-    this.player = new Player(t, update);
-    /** @type {LessonPlayer | null} only in the course */
+    this.player = new Player(t, { onMove: update });
+    /** @type {LessonFrame | null} only in the course */
     this.lesson = null;
     /** @type {Run | null} with the flags that the element started with */
     this.opening = null;
@@ -94,7 +94,6 @@ export class DemoPlayer {
 
   /** @param {Parameters<Player["view"]>[0]} options */
   view(options) {
-    this.player.isLesson = false;
     return this.player.view({ ...options, range: this.range });
   }
 
@@ -103,17 +102,16 @@ export class DemoPlayer {
    * @param {() => Child} tools what the menu's Tools opens
    */
   lessonView(context, tools) {
-    this.player.isLesson = true;
-    this.lesson ??= new LessonPlayer(this.t, context);
+    this.lesson ??= new LessonFrame(this.t, context);
     return this.lesson.view(this.player, { range: this.range }, { tools });
   }
 
   lanesView() {
-    return this.player.lanesView();
+    return this.player.transport.timelineView();
   }
 
   toolsView() {
-    return this.player.toolsView();
+    return this.player.surfaces.tools.view();
   }
 }
 

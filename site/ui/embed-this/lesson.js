@@ -5,7 +5,8 @@ import { ACTOR_MENUS, controlOf, hasChoice, isReadOnlyStep, menusFor } from "../
 
 /** @import { Caller } from "../../runtime/calls.js" */
 /** @import { ControlState, Outline } from "../../runtime/internal.js" */
-/** @import { Guide, StepWords, Track } from "../guide/guide.js" */
+/** @import { Guide, StepWords } from "../guide/guide.js" */
+/** @import { Track } from "../guide/plan.js" */
 /** @import { Step } from "../source/lesson.js" */
 /** @import { Source } from "../source/source.js" */
 /** @import { RecordedRun } from "../types.js" */

@@ -1,10 +1,10 @@
 // Draws one chart. Each of its lines has a named strip of its own, and all have the same scale, so
 // no line hides another or needs a colour.
 
-import { areaView } from "../cluster/charts/plots.js";
+import { lineChart, pointOf } from "../cluster/charts/line-chart.js";
 import { h } from "../dom.js";
 import { clamp } from "../stage/geometry.js";
-import { DASHED, DOTTED, label, line } from "../stage/shapes.js";
+import { DOTTED, label, line } from "../stage/shapes.js";
 import { measure } from "../stage/text.js";
 import { timeText } from "./clock.js";
 import { valueText } from "./readings.js";
@@ -32,7 +32,7 @@ const STRIPS = {
 export function chartView(context, chart) {
   const { t } = context;
   const name = t(`evidence.chart.${chart.name}`);
-  const average = chart.windowMs
+  const average = chart.windowMs > 0
     && h("small", null, t("evidence.average", { seconds: chart.windowMs / 1000 }));
   const strips = chart.lines.map((each) => h("div", { class: "strip" },
     h("p", null,
@@ -67,9 +67,8 @@ function plotView(context, chart, { own, before }) {
   const form = isNarrow ? "narrow" : "wide";
   const { height, headroom } = STRIPS[chart.isSplit ? "split" : form];
   const base = height - 1.5;
-  /** @type {(sample: Curve["peak"]) => Point} */
-  const pointOf = ({ elapsedMs, value }) => [axis.xOf(axis.startMs + elapsedMs),
-    base - Math.max(value, 0) / chart.top * (base - headroom)];
+  const xOf = (/** @type {number} */ ms) => axis.xOf(axis.startMs + ms);
+  const scale = { xOf, base, height: base - headroom, highest: chart.top };
 
   const comparison = chart.isSplit ? "" : beforeText(t, chart);
   const peak = valueText(t, chart, own?.peak.value);
@@ -77,18 +76,15 @@ function plotView(context, chart, { own, before }) {
   const showsPeak = hasFallen && !chart.isSplit && !comparison;
   const alertX = alertMs !== null && alertMs <= nowMs && !context.before && axis.xOf(alertMs);
   const summary = own?.peak.value
-    ? t("evidence.peak", { value: peak, time: timeText(own.peak.elapsedMs, clockMs) })
+    ? t("evidence.peak", { value: peak, time: timeText(own.peak.ms, clockMs) })
     : t(own ? "evidence.flat" : "evidence.no-data");
   const description = [summary, comparison].filter(Boolean).join("; ");
-  const [area, outline] = own ? areaView(corners(own).map(pointOf), base) : [];
   return h("svg", { width, height, "role": "img", "aria-label": description },
     line([[axis.left, base], [axis.right, base]], "hair", 1),
-    area,
-    before && line(corners(before).map(pointOf), "line", 1.5, DASHED),
-    outline,
+    lineChart(scale, own ? corners(own) : [], before && corners(before)),
     alertX && line([[alertX, headroom], [alertX, base]], "differs", 1, DOTTED),
     comparison && label(comparison, axis.right, headroom - 10, { anchor: "end", colour: "soft" }),
-    showsPeak && peakView(peak, pointOf(own.peak), axis));
+    showsPeak && peakView(peak, pointOf(scale, own.peak), axis));
 }
 
 /**

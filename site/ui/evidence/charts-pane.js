@@ -115,7 +115,7 @@ function tableView(context, charts) {
   const rows = charts.flatMap((chart) => {
     const { lines, isSplit } = readChart(chart, context, stepMs);
     const cellsOf = (/** @type {Curve | undefined} */ curve) => ends.map((endMs) => {
-      const sample = curve?.samples.find(({ elapsedMs }) => elapsedMs === endMs);
+      const sample = curve?.samples.find(({ ms }) => ms === endMs);
       return valueText(t, chart, sample?.value);
     });
     return lines.flatMap((line) => {

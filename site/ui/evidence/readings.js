@@ -11,7 +11,7 @@ import { compareNames } from "./order.js";
 /** @import { Chart } from "./catalogue.js" */
 /** @import { Metric } from "./history.js" */
 
-/** @typedef {{ elapsedMs: number, value: number }} Sample */
+/** @typedef {{ ms: number, value: number }} Sample ms counts from the start of its run */
 /** @typedef {{ samples: Sample[], peak: Sample, latest: number }} Curve */
 /** @typedef {{ name: string, own: Curve | undefined, before: Curve | undefined }} Line */
 /** @typedef {ReturnType<typeof readChart>} Reading */
@@ -39,11 +39,11 @@ function curveOf(metric, { windowMs }, { startMs, untilMs, columnMs }) {
     return metric.mean(Math.min(fromMs, windowStartMs), toMs);
   };
   const samples = [];
-  let peak = { elapsedMs: 0, value: 0 };
+  let peak = { ms: 0, value: 0 };
   for (let fromMs = startMs; fromMs < untilMs; fromMs += columnMs) {
     const toMs = Math.min(fromMs + columnMs, untilMs);
     if (metric.countAt(toMs) === 0) continue; // The line does not exist yet.
-    const sample = { elapsedMs: toMs - startMs, value: valueOf(fromMs, toMs) };
+    const sample = { ms: toMs - startMs, value: valueOf(fromMs, toMs) };
     samples.push(sample);
     if (sample.value > peak.value) peak = sample;
   }

@@ -2,47 +2,12 @@
 
 import { CODE } from "../controls.js";
 import { h } from "../dom.js";
+import { columnsOf } from "./catalogue.js";
 import { compareNames } from "./order.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { State } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
-
-/** The tools' headings, by the story's fields. */
-const OFFSET_COLUMNS = {
-  group: "GROUP",
-  topic: "TOPIC",
-  partition: "PARTITION",
-  currentOffset: "CURRENT-OFFSET",
-  logEndOffset: "LOG-END-OFFSET",
-  lag: "LAG",
-  consumerId: "CONSUMER-ID",
-  host: "HOST",
-  clientId: "CLIENT-ID",
-};
-const STATE_COLUMNS = {
-  group: "GROUP",
-  coordinator: "COORDINATOR (ID)",
-  strategy: "ASSIGNMENT-STRATEGY",
-  state: "STATE",
-  members: "#MEMBERS",
-};
-const TOPIC_FIELDS = {
-  topic: "Topic",
-  topicId: "TopicId",
-  partitionCount: "PartitionCount",
-  replicationFactor: "ReplicationFactor",
-  configs: "Configs",
-};
-const PARTITION_COLUMNS = {
-  topic: "Topic",
-  partition: "Partition",
-  leader: "Leader",
-  replicas: "Replicas",
-  isr: "Isr",
-  elr: "Elr",
-  lastKnownElr: "LastKnownElr",
-};
 
 /** @typedef {{ topic: string | null, partition: unknown }} PartitionRow */
 
@@ -53,11 +18,11 @@ const byPartition = (a, b) =>
 /** @param {string} command */
 const commandView = (command) => h("p", CODE, h("b", null, `$ ${command}`));
 
-/** @type {(command: string, columns: Record<string, string>, rows: object[]) => Child} */
+/** @type {(command: string, columns: ReturnType<typeof columnsOf>, rows: object[]) => Child} */
 function tableView(command, columns, rows) {
-  const headings = Object.values(columns).map((name) => h("th", { scope: "col" }, name));
+  const headings = columns.map(({ heading }) => h("th", { scope: "col" }, heading));
   const cellsOf = (/** @type {object} */ row) =>
-    Object.keys(columns).map((field) => h("td", null, Reflect.get(row, field) ?? "-"));
+    columns.map(({ field }) => h("td", null, Reflect.get(row, field) ?? "-"));
   return rows.length > 0 && h("table", { "aria-label": command, ...CODE },
     h("thead", null, h("tr", null, headings)),
     h("tbody", null, rows.map((row) => h("tr", null, cellsOf(row)))));
@@ -74,9 +39,9 @@ export function groupsView(t, { groupStates, groupOffsets }) {
       commandView(command),
       row.notice && h("p", { class: "tool-notice", "data-failed": !row.available }, row.notice),
       row.available && [
-        tableView(command, OFFSET_COLUMNS, offsets.sort(byPartition)),
+        tableView(command, columnsOf("groupOffsets"), offsets.sort(byPartition)),
         commandView(`${command} --state`),
-        tableView(`${command} --state`, STATE_COLUMNS, [row]),
+        tableView(`${command} --state`, columnsOf("groupStates"), [row]),
       ],
     ];
   }));
@@ -89,12 +54,12 @@ export function topicsView(t, { topicConfigs, topicPartitions }) {
   return h("div", { class: "tool-output" }, topics.map((row) => {
     const command = `kafka-topics --describe --topic ${row.topic}`;
     const partitions = [...topicPartitions.values()].filter(({ topic }) => topic === row.topic);
-    const fields = Object.entries(TOPIC_FIELDS)
-      .map(([field, name]) => h("span", null, `${name}: ${Reflect.get(row, field)} `));
+    const fields = columnsOf("topicConfigs")
+      .map(({ field, heading }) => h("span", null, `${heading}: ${Reflect.get(row, field)} `));
     return [
       commandView(command),
       h("p", { class: "tool-fields", ...CODE }, fields),
-      tableView(command, PARTITION_COLUMNS, partitions.sort(byPartition)),
+      tableView(command, columnsOf("topicPartitions"), partitions.sort(byPartition)),
     ];
   }));
 }

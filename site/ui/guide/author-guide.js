@@ -1,19 +1,21 @@
 // The guide that an author's steps make.
 
+import { checksum } from "../checksum.js";
 import { h } from "../dom.js";
-import { read, tryWrite } from "../saved/storage.js";
-import { checksum } from "../share-link.js";
+import { commandsIn } from "../session/cue.js";
+import { isRejected } from "../session/runs.js";
 import { textOf } from "../source/lesson.js";
 import { Guide } from "./guide.js";
-import { Slider } from "./slider.js";
 import { sliderItem } from "./slider-item.js";
 import { stepItems } from "./step-list.js";
 
 /** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
+/** @import { ElementWork } from "../saved/element-work.js" */
 /** @import { Step } from "../source/lesson.js" */
 /** @import { Source } from "../source/source.js" */
-/** @import { Translate } from "../types.js" */
-/** @import { PlanStep, StepWords } from "./guide.js" */
+/** @import { Call, Translate } from "../types.js" */
+/** @import { StepWords } from "./guide.js" */
+/** @import { PlanStep } from "./plan.js" */
 
 /**
  * A guess is remembered under its words, so that a changed one is asked again.
@@ -33,16 +35,6 @@ const wordsOf = ({ label, note, question, choices }) => ({ label, question,
   ...choices.length > 0 ? { intro: [], note } : { intro: note, note: [] } });
 
 /**
- * Returns how many commands of an answer are in the first lines of its script.
- * @param {Pick<PlaygroundAnswer, "steps">} answer
- * @param {string} start
- */
-export function commandsIn({ steps }, start) {
-  const end = start.split("\n").length;
-  return steps.filter(({ line }) => line < end).length;
-}
-
-/**
  * Returns how many commands have run before a lesson's first step, and after each.
  * @param {Pick<PlaygroundAnswer, "steps">} answer
  * @param {Source} source
@@ -54,41 +46,59 @@ export function boundsOf(answer, { setup, start, steps }) {
 
 /** No build has compiled it, so each step counts as one command until the engine has answered. */
 export class AuthorGuide extends Guide {
+  /** @override */
+  isAuthors = true;
+  #source;
+  #track;
+  #isCompiled = false;
+
   /**
    * @param {Source} source
-   * @param {string} storageKey
+   * @param {ElementWork} work
    */
-  constructor(source, storageKey) {
+  constructor(source, work) {
     const { script, steps, slider, setup } = source;
     const track = { script, first: 0, bounds: [...steps.keys(), steps.length],
       commands: /** @type {string[]} */ ([]) };
-    super({ steps: steps.map(planOf), tracks: [track] }, steps.map(wordsOf), {
-      load: (id) => Number(read(`${storageKey} guess ${id}`) ?? NaN),
-      save: (id, choice) => tryWrite(`${storageKey} guess ${id}`, String(choice)),
-    }, () => {});
-    /** @type {Slider | null} */
-    this.slider = slider && new Slider(this, slider.plan, slider.words, setup);
-    this.track = track;
-    this.source = source;
-    this.isCompiled = false;
+    const plan =
+      { steps: steps.map(planOf), tracks: [track], ...slider && { slider: slider.plan } };
+    super(plan, steps.map(wordsOf), {
+      load: (id) => work.guess(id),
+      save: (id, choice) => work.keepGuess(id, choice),
+    }, () => {}, slider && { words: slider.words, setup });
+    this.#source = source;
+    this.#track = track;
+  }
+
+  get isCompiled() {
+    return this.#isCompiled;
+  }
+
+  /**
+   * @override
+   * @type {Guide["prepare"]}
+   */
+  async prepare(answer, call) {
+    if (!this.#isCompiled) await this.#compile(answer, call);
+    await super.prepare(answer, call);
   }
 
   /**
    * Finds where the steps begin, and corrects the run that is waiting.
-   * @param {(script: string) => Promise<PlaygroundAnswer>} ask
+   * @type {(answer: PlaygroundAnswer, call: Call) => Promise<void>}
    */
-  async compile(ask) {
-    const { track, source, playground } = this;
-    const answer = !this.isCompiled && await ask(track.script);
-    if (!playground || !answer || this.isCompiled || answer.exit === 2) return;
-    this.isCompiled = true;
-    track.commands = answer.steps.map(({ command }) => command);
-    const bounds = track.bounds = boundsOf(answer, source);
-    this.attach(playground);
-    const { cue } = playground;
-    if (!cue?.range) return;
-    const { from = 0, to = Infinity } = cue.range;
-    cue.range = { ...cue.range, from: bounds[from] ?? from, to: bounds[to] ?? to };
+  async #compile(answer, call) {
+    const session = this.target?.session;
+    const { script } = this.#track;
+    const run = answer.script === script ? answer : await session?.evaluate(call, script);
+    if (!run || isRejected(run)) return;
+    const bounds = boundsOf(run, this.#source);
+    this.#isCompiled = true;
+    this.#track.commands = run.steps.map(({ command }) => command);
+    this.#track.bounds = bounds;
+    const commandOf = (/** @type {number | undefined} */ step) => bounds[step ?? -1] ?? step;
+    session?.correctCue((range) =>
+      ({ ...range, from: commandOf(range.from), to: commandOf(range.to) }));
   }
 
   /** @param {Translate} t */

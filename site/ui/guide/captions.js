@@ -3,12 +3,12 @@
 import { h } from "../dom.js";
 import { sliderWriting, stepWriting } from "../source/writing.js";
 import { SKIPPED, plain } from "./guide.js";
+import { isSwitched } from "./plan.js";
 
 /** @import { Caption, Words } from "../player/captions.js" */
-/** @import { Playground } from "../playground/playground.js" */
 /** @import { Content } from "../source/lesson.js" */
 /** @import { Translate } from "../types.js" */
-/** @import { StepState } from "./guide.js" */
+/** @import { Guide, StepState } from "./guide.js" */
 
 /**
  * The sentence is one paragraph, so a note's own paragraphs run on.
@@ -57,13 +57,17 @@ function noteOf(t, state, writing) {
 
 /**
  * Returns the captions of the run on the stage. A reader's own script has none.
- * @param {Playground} playground
+ * @param {Translate} t
+ * @param {Guide} guide
  * @returns {Caption[]}
  */
-export function captionsOf({ t, guide, authorGuide, shown, player: { recording }, context }) {
-  if (!guide || !recording) return [];
+export function captionsOf(t, guide) {
+  const { target, isAuthors } = guide;
+  const recording = target?.player.recording;
+  if (!recording) return [];
+  const { context, session: { shown } } = target;
   if (guide.slider?.isActive) {
-    const note = wordsOf(guide.slider.note, authorGuide ? sliderWriting(context.host) : undefined);
+    const note = wordsOf(guide.slider.note, isAuthors ? sliderWriting(context.host) : undefined);
     return [{ from: 0, to: recording.events.length, label: null, note }];
   }
   const index = guide.plan.tracks.findIndex(({ script }) => script === shown?.script);
@@ -71,9 +75,9 @@ export function captionsOf({ t, guide, authorGuide, shown, player: { recording }
   if (!track) return [];
   const { first, bounds } = track;
   return guide.states().slice(first, first + bounds.length - 1).flatMap((state, i) => {
-    const writing = authorGuide ? stepWriting(context.host, first + i) : null;
+    const writing = isAuthors ? stepWriting(context.host, first + i) : null;
     // With a later switch flipped, the step may end otherwise than its note says.
-    const holds = !guide.isSwitched(first + i, index);
+    const holds = !isSwitched(guide.plan, first + i, index);
     const note = holds ? noteOf(t, state, writing?.step) : null;
     // Without a note, the step ends on a sentence of the engine, which then tells all of it.
     const label = note || !holds ? wordsOf(state.words.label, writing?.label) : null;
@@ -88,9 +92,10 @@ export function captionsOf({ t, guide, authorGuide, shown, player: { recording }
 
 /**
  * Returns the longest sentence that a guide can show, so that its box never has to grow.
- * @param {Playground} playground
+ * @param {Translate} t
+ * @param {Guide | null} guide
  */
-export function longestCaption({ t, guide }) {
+export function longestCaption(t, guide) {
   const notes = guide?.states().map((state) =>
     noteOf(t, { ...state, wasAsked: true, choice: state.labels.length })?.text ?? "") ?? [];
   notes.push(...guide?.words.map(({ question }) => plain(question)) ?? []);

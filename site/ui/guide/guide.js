@@ -4,24 +4,19 @@
 import { HEADLINE, headlineAfter, keyEventOf } from "../player/key-event.js";
 import { textOf } from "../source/lesson.js";
 import { placeOf } from "./place.js";
+import { isFlipped, isSwitched, rangeOf, stepAt, trackAt } from "./plan.js";
+import { Slider } from "./slider.js";
 
-/** @import { Playground } from "../playground/playground.js" */
+/** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
+/** @import { Player } from "../player/player.js" */
+/** @import { ScriptSession } from "../session/session.js" */
 /** @import { Content } from "../source/lesson.js" */
 /** @import { Guess } from "../stage/emphasis.js" */
-/** @import { Slider, SliderPlan } from "./slider.js" */
+/** @import { Call, Context } from "../types.js" */
+/** @import { Plan, PlanStep } from "./plan.js" */
+/** @import { SliderWords } from "./slider.js" */
 
-/**
- * A guide as scripts/site/guide compiles it, which explains the fields.
- * @typedef {object} Plan
- * @property {PlanStep[]} steps
- * @property {Track[]} tracks
- * @property {SliderPlan} [slider]
- */
-/**
- * @typedef {{ track: number, switch?: string, wasOn?: boolean, key?: string, open?: string,
- *   guess?: { id: string, right: number, on?: string[] } }} PlanStep
- */
-/** @typedef {{ script: string, first: number, bounds: number[], commands: string[] }} Track */
+/** @typedef {{ context: Context, session: ScriptSession, player: Player }} Target */
 /** @typedef {"done" | "loading" | "now" | "next" | "later"} Status */
 /**
  * The intro always shows, and the note once the step has played.
@@ -44,7 +39,10 @@ import { placeOf } from "./place.js";
  * @property {number | null} choice
  * @property {Outcome | undefined} outcome
  */
-/** @typedef {{ load(id: string): number | null, save(id: string, choice: number): void }} Store */
+/**
+ * @typedef {{ load(id: string): number | null, save(id: string, choice: number): void,
+ *   isUnsaved?(id: string): boolean }} Store
+ */
 
 /** The choice of a reader who would rather not guess. The next visit asks again. */
 export const SKIPPED = -1;
@@ -58,21 +56,29 @@ export const plain = (content) => content.map(textOf).join("").trim();
 export const guides = new WeakMap();
 
 export class Guide {
+  /** Its words are the children of an author's element, and not a list of the course. */
+  isAuthors = false;
+  /** @type {Target | null} */
+  #target = null;
+  /** Where the steps stay while the slider, which plays none of them, has the player. */
+  #beforeSlider = placeOf(null, []);
+  #stepsFinished = 0;
+
   /**
    * @param {Plan} plan
    * @param {StepWords[]} words
    * @param {Store} store of the reader's choices
    * @param {() => void} onChange
+   * @param {{ words: SliderWords, setup?: string } | null} [slider] if the plan has one
    */
-  constructor(plan, words, store, onChange) {
+  constructor(plan, words, store, onChange, slider) {
     this.plan = plan;
     this.words = words;
     this.store = store;
     this.onChange = onChange;
-    /** @type {Playground | null} */
-    this.playground = null;
-    /** @type {Slider | null} */
-    this.slider = null;
+    /** @readonly @type {Slider | null} */
+    this.slider = plan.slider && slider
+      ? new Slider(this, plan.slider, slider.words, slider.setup) : null;
     /** @private @type {(number | null)[]} */
     this.choices = [];
     /** @private @type {(number | null)[]} the choices, which stay when a question is asked again */
@@ -114,25 +120,55 @@ export class Guide {
   /** Closes the open questions, for this visit only. */
   skipGuesses() {
     this.choices = this.choices.map((choice) => choice ?? SKIPPED);
+    this.outcomes = this.plan.steps.map(({ guess }, i) => this.outcomes[i] ?? (guess && UNSEEN));
     this.posed = null;
   }
 
-  /** @param {Playground} playground */
-  attach(playground) {
-    this.playground = playground;
-    playground.opening = this.trackAt(0).bounds[0] ?? 0;
+  get hasUnsavedGuess() {
+    return this.plan.steps.some(({ guess }) => guess && this.store.isUnsaved?.(guess.id));
+  }
+
+  /** Without any, it only shows a script that is not the reader's. */
+  get hasSteps() {
+    return this.plan.steps.length > 0;
+  }
+
+  /** The command before which its first script opens. */
+  get opening() {
+    return trackAt(this.plan, 0).bounds[0] ?? 0;
+  }
+
+  /** What it drives. The course's list is drawn before its element has loaded. */
+  get target() {
+    return this.#target;
+  }
+
+  /** @param {Target} target */
+  attach(target) {
+    this.#target = target;
+  }
+
+  /**
+   * Fetches what else is needed before a run is shown. The slider's ends start during the last
+   * step, so that the first drag takes one run and not three.
+   * @type {(answer: PlaygroundAnswer, call: Call) => Promise<void>}
+   */
+  async prepare({ script }) {
+    const { slider } = this;
+    if (slider?.stopOf(script)) await slider.loadEnds();
+    else if (slider && this.begun === this.plan.steps.length) void slider.loadEnds();
   }
 
   /** The command at which the timeline starts: after the setup, in any of the guide's scripts. */
   get start() {
     if (this.slider?.isActive) return this.slider.start;
-    const shown = this.playground?.shown;
+    const shown = this.#target?.session.shown;
     return this.plan.tracks.find(({ script }) => script === shown?.script)?.bounds[0] ?? 0;
   }
 
   /** It shows one step at a time, so a question waits until it is posed. */
   get isPresented() {
-    return this.playground?.isSlide ?? false;
+    return this.#target?.player.layout.isFitted ?? false;
   }
 
   /**
@@ -140,10 +176,10 @@ export class Guide {
    * since a switch replays earlier steps, and a step may have no events.
    */
   get begun() {
-    const { last, playground } = this;
-    if (last && playground?.script === this.trackAt(last.track).script) {
-      const { cue, player: { playhead } } = playground;
-      const { first, bounds } = this.trackAt(last.track);
+    const { last, target } = this;
+    if (last && target?.session.script === trackAt(this.plan, last.track).script) {
+      const { session: { cue }, player: { playhead } } = target;
+      const { first, bounds } = trackAt(this.plan, last.track);
       const end = bounds[last.count - first] ?? Infinity;
       const isBound = cue?.range ? cue.range.to === end
         : playhead.target === playhead.positionOf(end);
@@ -152,13 +188,22 @@ export class Guide {
     return this.states().findLastIndex(({ status }) => status !== "next" && status !== "later") + 1;
   }
 
-  /** Returns the reader's answer to each question. */
-  guesses() {
-    return this.plan.steps.flatMap(({ guess }, i) => {
+  /** Returns how far the reader has come, and the answer to each question. */
+  report() {
+    const session = this.#target?.session;
+    if (session?.shown && session.errors.length === 0) {
+      this.#stepsFinished = Math.max(this.#stepsFinished, this.begun);
+    }
+    const guesses = this.plan.steps.flatMap(({ guess }, i) => {
       const answer = this.answers[i] ?? null;
       return !guess ? [] : { step: i + 1, choice: answer === null ? null : answer + 1,
         correct: answer === null ? null : answer === guess.right };
     });
+    return { steps: this.plan.steps.length, stepsFinished: this.#stepsFinished, guesses };
+  }
+
+  get #place() {
+    return this.slider?.chosen ? this.#beforeSlider : placeOf(this.#target, this.plan.tracks);
   }
 
   /**
@@ -166,15 +211,17 @@ export class Guide {
    * @returns {StepState[]}
    */
   states() {
-    const { track, done, hasBegun } = placeOf(this.playground, this.plan.tracks);
-    const { first, bounds } = this.trackAt(track);
+    const { track, done, hasBegun } = this.#place;
+    const { first, bounds } = trackAt(this.plan, track);
     const passed = bounds.slice(1).filter((end) => end <= done).length;
     if (!this.slider?.chosen) this.latest = first + passed - 1;
     /** @type {Status} */
     let current = "next";
     if (passed < bounds.length - 1 && hasBegun(bounds[passed] ?? 0)) {
-      current = this.playground?.player.recording ? "now" : "loading";
+      current = this.#target?.player.recording ? "now" : "loading";
     }
+    const reached = current === "now" ? bounds[passed + 1] ?? done : done;
+    this.#beforeSlider = { track, done: reached, hasBegun: () => false };
     return this.plan.steps.map((step, i) => {
       const status = i < first + passed ? "done" : i > first + passed ? "later" : current;
       const [words, choice = null] = [/** @type {StepWords} */ (this.words[i]), this.choices[i]];
@@ -185,7 +232,7 @@ export class Guide {
       const isDue = status === "next" && (!this.isPresented || this.posed === i);
       return { step, words, status, choice, outcome, wasAsked: this.asked.has(i),
         labels: words.choices.map(plain),
-        isOn: Boolean(step.wasOn) !== this.isFlipped(i, track),
+        isOn: Boolean(step.wasOn) !== isFlipped(this.plan, i, track),
         isAsking: Boolean(step.guess) && !outcome && (isDue || choice !== null) };
     });
   }
@@ -195,17 +242,18 @@ export class Guide {
    * @returns {Guess | null}
    */
   stageGuess() {
-    if (!this.playground?.isGuided || this.slider?.isActive) return null;
+    if (!this.#target?.session.isGuided || this.slider?.isActive) return null;
     const states = this.states();
     // Only a question that is answered on the stage may replace the last step's drawing.
-    const isFree = this.playground.player.playhead.keyEvent === null;
+    const isFree = this.#target.player.playhead.keyEvent === null;
     const index = states.findLastIndex(({ status, isAsking, step }) =>
       isAsking && (isFree || step.guess?.on) || status === "now" || status === "done");
     const state = states[index];
     if (!state?.step.guess) return null;
     const { labels, choice, isAsking } = state;
     // A lesson still shows the last step's note, which needs that step's drawing.
-    const keepsDrawing = this.playground.player.isLesson && index > 0 && this.posed !== index;
+    const keepsDrawing = this.#target.player.layout.hasCaptions
+      && index > 0 && this.posed !== index;
     return { targets: state.step.guess.on ?? [], labels, said: choice === SKIPPED ? null : choice,
       keepsDrawing,
       choose: isAsking && choice === null ? (chosen) => this.choose(index, chosen) : null };
@@ -217,7 +265,7 @@ export class Guide {
    * @param {number} choice
    */
   choose(index, choice) {
-    const { guess, track } = this.stepAt(index);
+    const { guess, track } = stepAt(this.plan, index);
     this.choices[index] = choice;
     this.asked.add(index);
     // A slide shows its words at once, since the next press would take them away unread.
@@ -235,23 +283,23 @@ export class Guide {
    * @param {number} index
    */
   press(index) {
-    const step = this.stepAt(index);
-    const { track: shown } = placeOf(this.playground, this.plan.tracks);
+    const step = stepAt(this.plan, index);
+    const { track: shown } = this.#place;
     if (step.switch) {
       this.choices[index] ??= SKIPPED;
-      this.play(index, this.isFlipped(index, shown) ? step.track - 1 : step.track);
+      this.play(index, isFlipped(this.plan, index, shown) ? step.track - 1 : step.track);
     } else if (step.guess && this.choices[index] === null) this.pose(index);
     else {
-      const track = this.isSwitched(index, shown) ? shown : step.track;
-      const returns = this.playground?.player.isLesson
-        && (this.slider?.chosen || this.begun > index + 1);
+      const track = isSwitched(this.plan, index, shown) ? shown : step.track;
+      const returns = this.#target?.player.layout.hasCaptions
+        && this.begun > (this.slider?.chosen ? index : index + 1);
       this.play(index, track, returns ? { isInstant: true } : {});
     }
   }
 
   /** @param {number} index of a step with a guess */
   askAgain(index) {
-    this.store.save(this.stepAt(index).guess?.id ?? "", SKIPPED);
+    this.store.save(stepAt(this.plan, index).guess?.id ?? "", SKIPPED);
     this.pose(index);
   }
 
@@ -276,7 +324,7 @@ export class Guide {
   /** @param {number} count of steps, whose end shows at once */
   restAfter(count) {
     if (count === 0) this.stopBefore(0);
-    else this.play(count - 1, this.stepAt(count - 1).track, { isInstant: true });
+    else this.play(count - 1, stepAt(this.plan, count - 1).track, { isInstant: true });
   }
 
   /**
@@ -284,12 +332,12 @@ export class Guide {
    * @param {number} index
    */
   stopBefore(index) {
-    const step = this.stepAt(index);
+    const step = stepAt(this.plan, index);
     const track = step.switch ? step.track - 1 : step.track;
-    const { script, first, bounds } = this.trackAt(track);
+    const { script, first, bounds } = trackAt(this.plan, track);
     Object.assign(this, { last: { count: index, track }, posed: null });
     const start = bounds[index - first];
-    this.playground?.show(script, { from: start, to: start, open: step.open ?? "" });
+    this.#target?.session.showGuided(script, { from: start, to: start, open: step.open ?? "" });
   }
 
   /**
@@ -300,22 +348,8 @@ export class Guide {
    */
   play(index, track, how) {
     Object.assign(this, { last: { count: index + 1, track }, posed: null });
-    this.playground?.show(this.trackAt(track).script, { ...this.rangeOf(index, track), ...how });
-  }
-
-  /**
-   * Returns the commands that a step plays on a track. Its own key event is for its own story.
-   * @private
-   * @param {number} index
-   * @param {number} track
-   */
-  rangeOf(index, track) {
-    const [step, { first, bounds }] = [this.stepAt(index), this.trackAt(track)];
-    const [from = 0, to = 0] = step.switch ? [bounds[0], bounds[index - first]]
-      : bounds.slice(index - first);
-    const isOwn = track >= step.track && !this.isSwitched(index, track);
-    const hasKey = isOwn || step.key === HEADLINE; // every story has a headline
-    return { from, to, key: hasKey && step.key || "", open: step.open ?? "" };
+    const { script } = trackAt(this.plan, track);
+    this.#target?.session.showGuided(script, { ...rangeOf(this.plan, index, track), ...how });
   }
 
   /**
@@ -326,49 +360,12 @@ export class Guide {
    * @returns {Outcome | undefined}
    */
   outcomeOf(index, track) {
-    const [shown, { script, first }] = [this.playground?.shown, this.trackAt(track)];
+    const [shown, { script, first }] = [this.#target?.session.shown, trackAt(this.plan, track)];
     if (shown?.script !== script || index < first) return undefined;
-    const { from, to, key } = this.rangeOf(index, track);
+    const { from, to, key } = rangeOf(this.plan, index, track);
     const events = shown.story?.steps.slice(from, to).flat() ?? [];
     const headline = key === HEADLINE && shown.story && headlineAfter(shown.story, to);
     return { sentence: headline || ((keyEventOf(events, key) ?? keyEventOf(events))?.text ?? ""),
-      isSwitched: this.isSwitched(index, track) };
-  }
-
-  /**
-   * Reports whether a track plays a step with a later switch flipped.
-   * @param {number} index
-   * @param {number} track
-   */
-  isSwitched(index, track) {
-    return this.trackAt(track).first <= index
-      && this.plan.steps.some((_, later) => later > index && this.isFlipped(later, track));
-  }
-
-  /**
-   * @private
-   * @param {number} index
-   */
-  stepAt(index) {
-    return /** @type {PlanStep} */ (this.plan.steps[index]);
-  }
-
-  /**
-   * @private
-   * @param {number} index
-   */
-  trackAt(index) {
-    return /** @type {Track} */ (this.plan.tracks[index]);
-  }
-
-  /**
-   * Reports whether a step is a switch that is flipped on a track.
-   * @private
-   * @param {number} index
-   * @param {number} track
-   */
-  isFlipped(index, track) {
-    const step = this.plan.steps[index];
-    return Boolean(step?.switch && step.track <= track && this.trackAt(track).first <= index);
+      isSwitched: isSwitched(this.plan, index, track) };
   }
 }

@@ -1,9 +1,9 @@
-// Where a playground's script and playhead are among a guide's tracks.
+// Where a session's script and a player's playhead are among a guide's tracks.
 
 import { nameOfStep } from "../control-table.js";
 
-/** @import { Playground } from "../playground/playground.js" */
-/** @import { Track } from "./guide.js" */
+/** @import { Target } from "./guide.js" */
+/** @import { Track } from "./plan.js" */
 
 /**
  * @typedef {object} Place
@@ -13,17 +13,14 @@ import { nameOfStep } from "../control-table.js";
  */
 
 /**
- * @param {Playground | null} playground
+ * @param {Target | null} target
  * @param {Track[]} tracks
  * @returns {Place}
  */
-export function placeOf(playground, tracks) {
+export function placeOf(target, tracks) {
   const start = { track: 0, done: 0, hasBegun: () => false };
-  if (!playground) return start;
-  if (playground.guide?.slider?.chosen) { // it comes after every step
-    return { ...start, track: tracks.length - 1, done: Infinity };
-  }
-  const { player, cue, script, shown, context } = playground;
+  if (!target) return start;
+  const { player, context, session: { cue, script, shown } } = target;
   const awaited = tracks.findIndex((each) => each.script === script);
   if (awaited >= 0 && cue?.range && context.controller.isBusy) {
     const { from = 0, to } = cue.range;

@@ -5,52 +5,36 @@ import { isKlogError } from "../../runtime/error.js";
 import { Recording } from "../player/recording.js";
 
 /** @import { Caller } from "../../runtime/calls.js" */
-/** @import { Playground } from "../playground/playground.js" */
-/** @import { Call } from "../types.js" */
+/** @import { Context } from "../types.js" */
 
-export class SliderPeers {
-  /** @param {Playground} playground */
-  constructor(playground) {
-    this.playground = playground;
-    /** @type {Recording[]} */
-    this.recordings = [];
-    /** @private @type {Promise<void> | null} */
-    this.loading = null;
+export class SliderEnds {
+  /** @readonly @type {Recording[]} */
+  recordings = [];
+  #scripts;
+  /** @type {Promise<void> | null} */
+  #loading = null;
+
+  /** @param {string[]} scripts of all the slider's values */
+  constructor(scripts) {
+    this.#scripts = [...scripts.slice(0, 1), ...scripts.slice(-1)];
   }
 
   /**
-   * Waits for the ends if a script is the slider's. During the last step it only starts them, so
-   * that the first drag takes one run and not three.
-   * @param {string} script
-   * @param {Call} call
+   * Runs both ends, once. It does nothing until the engine has started.
+   * @param {Context} context
    */
-  async prepare(script, { signal }) {
-    const { guide } = this.playground;
-    if (!guide?.slider) return;
-    if (guide.slider.stopOf(script)) await this.load();
-    else if (guide.begun === guide.plan.steps.length) void this.load();
-    signal.throwIfAborted();
+  load(context) {
+    const engine = context.runningEngine();
+    if (engine) this.#loading ??= this.#run(engine, context);
+    return this.#loading;
   }
 
-  /** Runs both ends, once. It does nothing until the engine has started. */
-  load() {
-    const engine = this.playground.context.runningEngine();
-    if (engine) this.loading ??= this.runEnds(engine);
-    return this.loading;
-  }
-
-  /**
-   * @private
-   * @param {Caller} engine
-   */
-  async runEnds(engine) {
-    const { guide, context: { lang, host } } = this.playground;
-    const stops = guide?.slider?.stops ?? [];
-    const options = { lang, story: true };
+  /** @type {(engine: Caller, context: Context) => Promise<void>} */
+  async #run(engine, { lang, host }) {
     const call = { timeoutMs: host.timeout };
     try {
-      for (const { script } of [...stops.slice(0, 1), ...stops.slice(-1)]) {
-        const { story, steps } = await callPlay(engine, script, options, call);
+      for (const script of this.#scripts) {
+        const { story, steps } = await callPlay(engine, script, { lang, story: true }, call);
         if (story) this.recordings.push(new Recording(story, steps));
       }
     } catch (error) {

@@ -20,14 +20,15 @@ const withUnit = ({ words }, value) => `${value} ${words.unit}`.trim();
  * @param {string} [progress] of the download
  */
 export function sliderItem(t, guide, progress = "") {
-  const { slider, playground } = guide;
+  const { slider, target, isAuthors } = guide;
   if (!slider) return null;
   const { values } = slider.plan;
   const isLocked = guide.hasOpenGuess;
-  const isCurrent = guide.states().every(({ status }) => status === "done");
-  const isNoteInPlayer = playground?.layout.isLesson;
-  const writing = playground?.authorGuide && sliderWriting(playground.context.host);
-  const lang = playground?.context.lang;
+  const isCurrent = slider.chosen !== undefined
+    || guide.states().every(({ status }) => status === "done");
+  const isNoteInPlayer = target?.player.layout.hasCaptions;
+  const writing = isAuthors && target && sliderWriting(target.context.host);
+  const lang = target?.context.lang;
   const widest = `${withUnit(slider, values.at(-1)).length}ch`;
   const hint = isLocked ? t("slider.locked") : t("slider.drag");
   const status = slider.isLoading && `${t("guide.loading")} ${progress}`;
@@ -45,7 +46,7 @@ export function sliderItem(t, guide, progress = "") {
       isLocked && unlockButton(t, slider, lang)),
     !isNoteInPlayer && h("div", { "class": "slider-note", "aria-live": "polite" }, slider.note),
     // An author's handout keeps its answers back, while the course prints all of them.
-    !(isLocked && playground?.authorGuide) && paperNotes(slider));
+    !(isLocked && isAuthors) && paperNotes(slider));
 }
 
 /**
@@ -57,14 +58,14 @@ function rangeInput(slider, isLocked) {
   const { values } = slider.plan;
   const index = values.indexOf(slider.value);
   const max = values.length - 1;
-  const loadPeers = () => void slider.guide.playground?.sliderPeers.load();
+  const loadEnds = () => void slider.loadEnds();
   return h("input", {
     "type": "range", "min": 0, max, "value": String(index), "disabled": isLocked,
     "aria-label": plain(slider.words.label),
     "aria-valuetext": withUnit(slider, slider.value),
     "vars": { filled: `${100 * index / max}%` },
-    "onpointerenter": loadPeers,
-    "onfocus": loadPeers,
+    "onpointerenter": loadEnds,
+    "onfocus": loadEnds,
     oninput(/** @type {{ target: HTMLInputElement }} */ { target }) {
       slider.move(values[Number(target.value)] ?? slider.value);
     },

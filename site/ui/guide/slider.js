@@ -1,8 +1,10 @@
 // The slider that ends a guide. Each value has a script, so the slider's position follows from the
 // playground's script: a step, Run, Reset or Undo moves it without being told to.
 
+import { commandsBefore } from "../session/cue.js";
 import { textOf } from "../source/lesson.js";
 import { expandScript, fillWords } from "../source/slider-notation.js";
+import { SliderEnds } from "./slider-ends.js";
 
 /** @import { Content } from "../source/lesson.js" */
 /** @import { Guide } from "./guide.js" */
@@ -24,6 +26,8 @@ import { expandScript, fillWords } from "../source/slider-notation.js";
  */
 
 export class Slider {
+  #ends;
+
   /**
    * @param {Guide} guide
    * @param {SliderPlan} plan
@@ -40,6 +44,7 @@ export class Slider {
       const script = opening + expandScript(plan.run, value);
       return { value, script, firstLine: opening.split("\n").length };
     });
+    this.#ends = new SliderEnds(this.stops.map(({ script }) => script));
     /** @private @type {number | null} a value that was chosen before the playground had loaded */
     this.pending = null;
   }
@@ -51,12 +56,12 @@ export class Slider {
 
   /** The stop that the reader has chosen. Its run may still be on its way. */
   get chosen() {
-    return this.stopOf(this.guide.playground?.script);
+    return this.stopOf(this.guide.target?.session.script);
   }
 
   /** The stop whose run is in the player. */
   get shown() {
-    return this.stopOf(this.guide.playground?.shown?.script);
+    return this.stopOf(this.guide.target?.session.shown?.script);
   }
 
   /** The run in the player is the slider's. */
@@ -71,7 +76,7 @@ export class Slider {
 
   /** The reader has chosen a value, and the engine has yet to start. */
   get isLoading() {
-    const context = this.guide.playground?.context;
+    const context = this.guide.target?.context;
     if (!context || !this.chosen) return this.pending !== null;
     return context.controller.isBusy && !context.runningEngine();
   }
@@ -97,9 +102,17 @@ export class Slider {
 
   /** How many commands of the run in the player come before its story. */
   get start() {
-    const firstLine = this.shown?.firstLine ?? 0;
-    const commands = this.guide.playground?.shown?.steps ?? [];
-    return commands.filter(({ line }) => line < firstLine).length;
+    const run = this.guide.target?.session.shown;
+    return run ? commandsBefore(run, this.shown?.firstLine ?? 0) : 0;
+  }
+
+  /** The runs for which the picture leaves room. */
+  get peers() {
+    return this.isActive ? this.#ends.recordings : [];
+  }
+
+  loadEnds() {
+    return this.guide.target && this.#ends.load(this.guide.target.context);
   }
 
   /**
@@ -111,9 +124,10 @@ export class Slider {
     const stop = this.stops.find((each) => each.value === value);
     if (!stop) return;
     guide.skipGuesses();
-    if (guide.playground?.source) {
+    if (guide.target) {
       this.pending = null;
-      guide.playground.show(stop.script, { fromGuideStart: true, isInstant: true, key, open });
+      guide.target.session.showGuided(stop.script,
+        { fromLine: stop.firstLine, isInstant: true, key, open });
     } else {
       this.pending = value;
     }

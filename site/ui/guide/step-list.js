@@ -19,8 +19,8 @@ import { SKIPPED, plain } from "./guide.js";
  * @returns {Item[]}
  */
 function itemsOf(guide) {
-  if (!guide.playground?.authorGuide) return guide.states();
-  const { host, lang } = guide.playground.context;
+  if (!guide.isAuthors || !guide.target) return guide.states();
+  const { host, lang } = guide.target.context;
   return guide.states().map((state, index) =>
     ({ ...state, writing: { ...stepWriting(host, index), ours: { dir: "ltr", lang } } }));
 }
@@ -35,7 +35,7 @@ export function stepItems(t, guide, progress) {
   const { latest } = guide;
   const unanswered = states.findIndex(({ step, outcome }) => step.guess && !outcome);
   // The course's list is drawn before its playground is there.
-  const isFolded = guide.playground?.layout.isLesson ?? true;
+  const isFolded = guide.target?.player.layout.hasCaptions ?? true;
   return states.map((state, index) => {
     const { words: { intro }, step: { guess }, status, isAsking, writing } = state;
     const look = isAsking ? "asking" : guess && index === latest && !isFolded ? "latest" : status;

@@ -1,89 +1,73 @@
-// What the reader has done in an incident. It is kept in local storage, and reported to the page.
+// What the reader has chosen and achieved in an incident.
 
-import { Results } from "../playground/results.js";
-import { read, tryWrite } from "../saved/storage.js";
-import { editOf, excludes, hasEdit, labelText } from "./markup.js";
+import { fixFields, isEqual, selectionFields } from "../saved/records.js";
+import { editOf, excludes, hasEdit } from "./markup.js";
 
-/** @import { Incident } from "./incident.js" */
+/** @import { ElementWork } from "../saved/element-work.js" */
 /** @import { Change, Choice } from "./markup.js" */
 
 /**
- * Returns an empty object if nothing is stored, or if it is damaged.
- * @param {string} key
- * @returns {Record<string, unknown>}
- */
-function readStored(key) {
-  try {
-    return JSON.parse(read(key) ?? "") ?? {};
-  } catch {
-    return {};
-  }
-}
-
-/** @type {(value: unknown) => unknown[]} */
-const asList = (value) => Array.isArray(value) ? value : [];
-/** @type {(value: unknown) => number} */
-const asCount = (value) => Number.isInteger(value) ? Math.max(0, Number(value)) : 0;
-
-/**
- * A choice is stored as its edit. An author can therefore reorder, add and translate choices, and
- * one whose edit has changed is forgotten.
+ * A choice is stored as its edit, so an author can reorder, add and translate choices. Each tab has
+ * its own selection. Everything else is read from the saved work, which all tabs add to.
  */
 export class Attempt {
+  #work;
+  #chosen;
+  /** @type {Choice[]} */
+  #displaced = [];
+
   /**
-   * @param {string} key in local storage
+   * @param {Pick<ElementWork, "attempt" | "updateAttempt">} work
    * @param {Change[]} changes
    */
-  constructor(key, changes) {
-    this.key = key;
+  constructor(work, changes) {
+    /** @readonly */
     this.changes = changes;
-    const stored = readStored(key);
-    /** The selected choices that have an edit, in the order of their changes. */
-    this.chosen = this.find(asList(stored.chosen));
-    const fix = this.find(asList(stored.fix));
-    /** The choices that last solved the incident, unless one of them no longer exists. */
-    this.fix = fix.length === asList(stored.fix).length ? fix : [];
-    this.replays = asCount(stored.replays);
-    this.hintsShown = asCount(stored.hintsShown);
-    /** @type {Choice[]} those that the last choice has put back, because they conflict with it */
-    this.displaced = [];
+    this.#work = work;
+    this.#chosen = this.#find(work.attempt.chosen);
   }
 
-  /**
-   * Returns the choices that have these edits, at most one for each change.
-   * @private
-   * @param {unknown[]} edits
-   */
-  find(edits) {
-    return this.changes.flatMap(({ choices }) =>
-      choices.filter(hasEdit).find((choice) => edits.includes(editOf(choice))) ?? []);
+  /** The selected choices that have an edit, in the order of their changes. */
+  get chosen() {
+    return this.#chosen;
   }
 
-  /**
-   * @param {Change} change
-   * @param {Choice} choice
-   */
+  /** Those that the last choice has put back, because they conflict with it. */
+  get displaced() {
+    return this.#displaced;
+  }
+
+  /** What has solved the incident, the latest first, unless one of its choices no longer exists. */
+  get fixes() {
+    const { fix, otherFixes } = this.#work.attempt;
+    return this.#findWhole([fix, ...otherFixes]);
+  }
+
+  /** The selections of other tabs and of merged files, apart from the fixes among them. */
+  get otherSelections() {
+    const known = [this.#chosen, ...this.fixes];
+    return this.#findWhole(this.#work.attempt.otherChosen)
+      .filter((other) => !known.some((choices) => areSameChoices(choices, other)));
+  }
+
+  get replays() {
+    return this.#work.attempt.replays;
+  }
+
+  get hintsShown() {
+    return this.#work.attempt.hintsShown;
+  }
+
+  /** @type {(change: Change, choice: Choice) => void} */
   choose(change, choice) {
-    const others = this.chosen.filter((each) => !change.choices.includes(each));
-    this.displaced = others.filter((each) => excludes(each, choice) || excludes(choice, each));
-    const kept = others.filter((each) => !this.displaced.includes(each));
-    this.chosen = this.find([...kept, choice].map(editOf));
-    this.save();
-  }
-
-  /**
-   * Reports whether exactly these choices are selected.
-   * @param {Choice[]} choices
-   */
-  hasChosen(choices) {
-    const { chosen } = this;
-    return choices.length === chosen.length && choices.every((each) => chosen.includes(each));
+    const others = this.#chosen.filter((each) => !change.choices.includes(each));
+    const displaced = others.filter((each) => excludes(each, choice) || excludes(choice, each));
+    const kept = others.filter((each) => !displaced.includes(each));
+    this.select(this.#find([...kept, choice].map(editOf)), displaced);
   }
 
   putAllBack() {
-    this.chosen = [];
-    this.displaced = [];
-    this.save();
+    this.select([]);
   }
 
   /**
@@ -98,35 +82,68 @@ export class Attempt {
     });
   }
 
+  countReplay() {
+    this.#work.updateAttempt(({ replays }) => ({ replays: replays + 1 }));
+  }
+
+  /**
+   * Keeps choices that have met the goal as a fix, and drops a fix that no longer meets it.
+   * @type {(chosen: Choice[], isSolved: boolean) => void}
+   */
+  keepVerdict(chosen, isSolved) {
+    const edits = chosen.map(editOf);
+    this.#work.updateAttempt(({ fix, otherFixes }) => {
+      const others = [fix, ...otherFixes]
+        .filter((other) => !isEqual([...other].sort(), [...edits].sort()));
+      return fixFields(isSolved ? [edits, ...others] : others);
+    });
+  }
+
+  /** @param {number} count */
+  keepHintsShown(count) {
+    this.#work.updateAttempt(({ hintsShown }) => ({ hintsShown: Math.max(hintsShown, count) }));
+  }
+
   /** The number of replays stays, because a teacher's page counts them. */
   reset() {
-    this.fix = [];
-    this.hintsShown = 0;
     this.putAllBack();
+    this.#work.updateAttempt(() => ({ ...fixFields([]), otherChosen: [], hintsShown: 0 }));
   }
 
-  save() {
-    const { key, chosen, fix, replays, hintsShown } = this;
-    const stored = { chosen: chosen.map(editOf), fix: fix.map(editOf), replays, hintsShown };
-    tryWrite(key, JSON.stringify(stored));
+  /**
+   * Replaces this tab's selection. One that another tab has saved meanwhile is kept beside it.
+   * @type {(chosen: Choice[], displaced?: Choice[]) => void}
+   */
+  select(chosen, displaced = []) {
+    const previous = this.#chosen;
+    this.#chosen = chosen;
+    this.#displaced = displaced;
+    this.#work.updateAttempt((stored) => {
+      const others = [stored.chosen, ...stored.otherChosen]
+        .filter((edits) => !areSameChoices(this.#find(edits), previous));
+      return selectionFields(chosen.map(editOf), others);
+    });
+  }
+
+  /**
+   * Returns the choices for each list of edits that all still exist.
+   * @param {string[][]} lists
+   */
+  #findWhole(lists) {
+    return lists.filter((edits) => edits.length > 0 && this.#find(edits).length === edits.length)
+      .map((edits) => this.#find(edits));
+  }
+
+  /**
+   * Returns the choices that have these edits, at most one for each change.
+   * @param {string[]} edits
+   */
+  #find(edits) {
+    return this.changes.flatMap(({ choices }) =>
+      choices.filter(hasEdit).find((choice) => edits.includes(editOf(choice))) ?? []);
   }
 }
 
-/** Adds the replays and their changes to an exercise's results. */
-export class IncidentResults extends Results {
-  /** @override */
-  recordHelp() {
-    const { attempt, exercise } = /** @type {Incident} */ (this.playground);
-    super.recordHelp();
-    attempt.hintsShown = exercise.hintsShown;
-    attempt.save();
-  }
-
-  /** @override */
-  current() {
-    const { attempt, lastReplay } = /** @type {Incident} */ (this.playground);
-    const changes = attempt.changesMadeBy(lastReplay?.chosen ?? []).map(({ change, from, to }) =>
-      ({ label: labelText(change.label), from: from.label.text, to: to.label.text }));
-    return { ...super.current(), replays: attempt.replays, changes };
-  }
-}
+/** @type {(a: Choice[], b: Choice[]) => boolean} */
+export const areSameChoices = (a, b) =>
+  a.length === b.length && a.every((choice) => b.includes(choice));

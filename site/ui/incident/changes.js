@@ -6,8 +6,10 @@ import { icon } from "../stage/shapes.js";
 import { hasEdit, labelText } from "./markup.js";
 
 /** @import { Child } from "../dom.js" */
-/** @import { Incident } from "./incident.js" */
+/** @import { Parts } from "./layout.js" */
 /** @import { Change, Choice } from "./markup.js" */
+
+/** @typedef {Pick<Parts, "t" | "context" | "attempt">} Uses */
 
 /**
  * Lets a setting's long name wrap after its dots.
@@ -17,7 +19,7 @@ const breakable = (text) => text.match(/[^.]*\.|[^.]+/g)?.map((part) => [part, h
 
 /**
  * The select is transparent, and lies over a copy of its value that can wrap and have an aside.
- * @type {(incident: Incident, change: Change) => Child}
+ * @type {(parts: Uses, change: Change) => Child}
  */
 function changeView({ t, attempt, context }, change) {
   const { label, choices } = change;
@@ -45,9 +47,9 @@ function changeView({ t, attempt, context }, change) {
     h("select", { "aria-label": labelText(label), value, onchange }, options));
 }
 
-/** @type {(incident: Incident) => Child} */
-export function changesView(incident) {
-  const { t, attempt, context } = incident;
+/** @type {(parts: Uses) => Child} */
+export function changesView(parts) {
+  const { t, attempt, context } = parts;
   const putBack = () => {
     attempt.putAllBack();
     // The button is about to go, and must not take the focus with it.
@@ -63,7 +65,7 @@ export function changesView(incident) {
       attempt.chosen.length > 0
         && button([icon("undo", 16), t("incident.put-back")], putBack, { class: "tool" })),
     h("ul", { "aria-label": t("incident.changes") },
-      attempt.changes.map((change) => changeView(incident, change))),
+      attempt.changes.map((change) => changeView(parts, change))),
     h("p", { "class": "changes-note", "aria-live": "polite" },
       names.length > 0 && t("incident.displaced", { names: names.join(", ") })));
 }

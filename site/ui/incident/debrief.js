@@ -8,27 +8,29 @@ import { asWritten } from "../source/writing.js";
 import { icon } from "../stage/shapes.js";
 import { labelText } from "./markup.js";
 
+/** @import { Disclosure } from "../controls.js" */
 /** @import { Child } from "../dom.js" */
-/** @import { Incident, Replay } from "./incident.js" */
-/** @import { IncidentLayout } from "./layout.js" */
+/** @import { EmbedPanel } from "../embed-this/panel.js" */
+/** @import { Parts } from "./layout.js" */
+/** @import { Replay } from "./session.js" */
 
 /**
  * Says whether a replay has solved the incident, and what the reader had changed for it.
- * @type {(incident: Incident, replay: Replay) => Child}
+ * @type {(parts: Pick<Parts, "t" | "attempt" | "session">, replay: Replay) => Child}
  */
-export function resultView({ t, attempt, showsDebrief }, { chosen }) {
+export function resultView({ t, attempt, session: { isSolved } }, { chosen }) {
   const changes = attempt.changesMadeBy(chosen).map(({ change, from, to }) => {
     const values = { label: labelText(change.label), from: from.label.text, to: to.label.text };
     return h("p", null, t("incident.changed", values));
   });
   return h("div", { class: "replay-result", tabindex: -1 },
-    icon(showsDebrief ? "ok" : "cross", 24),
-    h("div", null, h("b", null, t(showsDebrief ? "incident.solved" : "incident.not-solved")),
+    icon(isSolved ? "ok" : "cross", 24),
+    h("div", null, h("b", null, t(isSolved ? "incident.solved" : "incident.not-solved")),
       changes));
 }
 
-/** @type {(layout: IncidentLayout, replay: Replay) => Child} */
-export function explanationView({ incident: { t, attempt, context }, source }, { chosen }) {
+/** @type {(parts: Pick<Parts, "t" | "attempt" | "context" | "source">, replay: Replay) => Child} */
+export function explanationView({ t, attempt, context, source }, { chosen }) {
   const costs = attempt.changesMadeBy(chosen).map(({ change, to }) =>
     h("div", { dir: "auto" }, chosen.length > 1 && `${labelText(change.label)}: `, to.cost));
   return h("div", { class: "words explanation" },
@@ -38,10 +40,11 @@ export function explanationView({ incident: { t, attempt, context }, source }, {
 
 /**
  * Offers the script with the reader's fix, and the code that embeds the incident.
- * @type {(layout: IncidentLayout, replay: Replay) => Child}
+ * @param {Pick<Parts, "t" | "context" | "source" | "markup">} parts
+ * @param {string} script
+ * @param {{ scriptPanel: Disclosure, embedPanel: EmbedPanel }} panels
  */
-export function takeAwayView({ incident, source, markup, scriptPanel }, { answer: { script } }) {
-  const { t, context, layout: { embedPanel } } = incident;
+export function takeAwayView({ t, context, source, markup }, script, { scriptPanel, embedPanel }) {
   const { course, host } = context;
   const scriptView = () => [
     scroller(t("play.script"), h("pre", CODE, script)),

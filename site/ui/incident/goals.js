@@ -1,10 +1,13 @@
 // An incident's goals, as they stand at the playhead.
 
 import { h } from "../dom.js";
+import { timeText } from "../evidence/clock.js";
 import { icon } from "../stage/shapes.js";
 
 /** @import { IncidentGoal } from "../../runtime/internal.js" */
-/** @import { IncidentPlayer } from "./player.js" */
+/** @import { ClockPlayhead } from "../cluster/playhead.js" */
+/** @import { Translate } from "../types.js" */
+/** @import { IncidentSession } from "./session.js" */
 
 const ICONS = { met: "ok", missed: "cross", open: "clock" };
 
@@ -18,14 +21,15 @@ export const pointAt = ({ points }, ms) =>
   points.findLast(({ timeMs }) => timeMs <= ms) ?? { state: "open", text: "" };
 
 /**
- * @param {IncidentPlayer} player
- * @returns {import("../dom.js").Child}
+ * @param {Translate} t
+ * @param {IncidentSession} session
+ * @param {ClockPlayhead} clock
+ * @param {number | null} clockMs the time of day at the start
  */
-export function goalsView(player) {
-  const { t, clock, incident: { shown, showsReplay, showsDebrief, lastReplay } } = player;
-  if (!clock || !shown?.incident) return null;
-  const time = player.timeText(clock.nowMs);
-  const run = t(showsReplay ? "incident.run.replay" : "incident.run.original");
+export function goalsView(t, { shown, original, lastReplay, isSolved }, clock, clockMs) {
+  if (!shown?.incident) return null;
+  const time = timeText(clock.nowMs - clock.recording.startMs, clockMs);
+  const run = t(shown !== original ? "incident.run.replay" : "incident.run.original");
   const moment = lastReplay ? `${run}, ${time}` : t("incident.at", { time });
   const items = shown.incident.goals.map((goal) => {
     const { state, text } = pointAt(goal, clock.nowMs);
@@ -36,7 +40,7 @@ export function goalsView(player) {
       h("b", null, text));
   });
   return [
-    h("p", null, h(showsDebrief ? "small" : "b", null, t("incident.goals")), " ",
+    h("p", null, h(isSolved ? "small" : "b", null, t("incident.goals")), " ",
       h("small", null, moment)),
     h("ul", { "aria-label": t("incident.goals") }, items),
   ];

@@ -1,7 +1,7 @@
 // Reads the slots that make a <klog-playground> an incident, and builds the engine's requests from
 // them. It needs no DOM, so that `kaen-log check` reads a file exactly as a browser reads the page.
 
-import { CHARTS } from "../evidence/catalogue.js";
+import { chartNames } from "../evidence/catalogue.js";
 import { shorten } from "../i18n.js";
 import { dedent, descendants, namesIn, partsOf, textOf } from "../source/lesson.js";
 
@@ -180,9 +180,9 @@ export function incidentMistake(t, element, { script, goal }) {
   if (alert.props["data-clock"] && clockMs === null) {
     return mistake(alert, "data-clock", "incident.bad.clock");
   }
-  const unknownChart = charts.find((name) => !Object.keys(CHARTS).includes(name));
+  const unknownChart = charts.find((name) => !chartNames().includes(name));
   if (unknownChart) {
-    const allowed = Object.keys(CHARTS).join(", ");
+    const allowed = chartNames().join(", ");
     const values = { name: "data-charts", value: shorten(unknownChart), allowed };
     return { node: alert, attribute: "data-charts", message: t("run.unknown", values) };
   }

@@ -1,19 +1,27 @@
-// The bar under an incident's picture: Run, its speed, and a scrubber that marks the alert.
+// The bar under an incident's picture: Run, its speed, and the scrubber with a mark at the alert.
+// Run only plays the finished recording.
 
+import { SECOND } from "../cluster/charts/axis.js";
+import { ClockPacer, secondOf } from "../cluster/clock-pacer.js";
+import { speedMenu } from "../cluster/speed-menu.js";
 import { button } from "../controls.js";
 import { h } from "../dom.js";
+import { timeText } from "../evidence/clock.js";
+import { Scrubber, trackView } from "../player/scrubber.js";
+import { Surface } from "../player/surface.js";
 import { icon } from "../stage/shapes.js";
 import { BELL } from "./icons.js";
 
-/** @import { ClockPlayhead } from "../cluster/playhead.js" */
 /** @import { Child } from "../dom.js" */
-/** @import { IncidentPlayer } from "./player.js" */
+/** @import { Player } from "../player/player.js" */
 
 const SPEEDS = [1, 2, 5, 10, 30];
 const TICK_SECONDS = [5, 10, 30, 60, 120, 300, 600, 1800, 3600];
-/** The width of a time under the track, and the width of the bar that is not track. */
+/** The width of a time under the track. */
 const LABEL_WIDTH = 64;
-const BUTTONS_WIDTH = 214;
+const HEIGHT = 56;
+/** With this, the track lines up with the charts' time axis. */
+const INSET = 9;
 
 /**
  * Returns the seconds to label under a track. They keep clear of the playhead's own label.
@@ -29,46 +37,84 @@ function ticksOf(length, now, width) {
   return ticks.filter((second) => Math.abs(second - now) >= labelSeconds);
 }
 
-/** @type {(player: IncidentPlayer, clock: ClockPlayhead, width: number) => Child} */
-function scrubberView(player, { recording: { startMs, endMs }, nowMs }, width) {
-  const { t } = player;
-  const alertMs = player.incident.shown?.incident?.alertMs ?? startMs;
-  const length = Math.max(1, Math.ceil((endMs - startMs) / 1000));
-  const now = nowMs === endMs ? length : Math.floor((nowMs - startMs) / 1000);
-  const msAt = (/** @type {number} */ second) => Math.min(startMs + second * 1000, endMs);
-  const placeAt = (/** @type {number} */ second) => ({ vars: { part: second / length } });
-  return h("div", { class: "run-track" },
-    h("input", {
-      "type": "range",
-      "min": 0,
-      "max": length,
-      "value": String(now),
-      "aria-label": t("incident.time", { time: player.timeText(alertMs) }),
-      "aria-valuetext": player.timeText(nowMs),
-      "oninput": (/** @type {any} */ { target }) => player.scrubTo(msAt(Number(target.value))),
-      ...placeAt(now),
-    }),
-    h("div", { "aria-hidden": true },
-      h("span", { class: "bell", ...placeAt((alertMs - startMs) / 1000) },
-        t("incident.alert"), BELL),
-      h("b", placeAt(now), player.timeText(nowMs)),
-      ticksOf(length, now, width).map((second) =>
-        h("span", placeAt(second), player.timeText(msAt(second))))));
-}
+export class RunBar {
+  isOffered = true;
+  isLive = false;
+  #player;
+  #clockMs;
+  #alertMs;
+  #speed = 5;
+  #scrubber = new Scrubber();
+  #track = new Surface({ class: "run-track" }, (width) => this.#trackView(width));
 
-/** @type {(player: IncidentPlayer, width: number) => Child} */
-export function runBarView(player, width) {
-  const { t, clock, isPlaying, speed } = player;
-  if (!clock) return null;
-  const onchange = (/** @type {any} */ { target }) => {
-    player.runSpeed = Number(target.value);
-  };
-  return [
-    isPlaying ? button([icon("pause"), t("player.pause")], () => player.pause(), { class: "run" })
-      : button([icon("play"), t("run.run")], () => player.run(), { class: "run" }),
-    h("select", { "class": "run-speed", "aria-label": t("player.speed"), onchange },
-      SPEEDS.map((each) =>
-        h("option", { value: `${each}`, selected: each === speed }, `${each}×`))),
-    scrubberView(player, clock, width - BUTTONS_WIDTH),
-  ];
+  /**
+   * @param {Player} player
+   * @param {number | null} clockMs the time of day at the start
+   * @param {() => number | undefined} alertMs in the shown run
+   */
+  constructor(player, clockMs, alertMs) {
+    this.#player = player;
+    this.#clockMs = clockMs;
+    this.#alertMs = alertMs;
+    /** @readonly @type {ClockPacer} */
+    this.pacer = new ClockPacer(player, this);
+    this.pacer.drawWhileRunning({ input: secondOf, draw: () => this.#track.draw(), isQuick: true });
+    player.follow(this.#track);
+  }
+
+  get speed() {
+    return this.#speed;
+  }
+
+  /** Stops at the end, where the clock would wait for more. */
+  wake() {
+    if (this.#player.isAtEnd) this.#player.pause();
+  }
+
+  view() {
+    const player = this.#player;
+    const { t } = player;
+    const setSpeed = (/** @type {number} */ speed) => {
+      this.#speed = speed;
+    };
+    return h("div", { class: "run-bar" },
+      player.isPlaying
+        ? button([icon("pause"), t("player.pause")], () => player.pause(), { class: "run" })
+        : button([icon("play"), t("run.run")], () => this.#run(), { class: "run" }),
+      speedMenu(t, SPEEDS, this.#speed, setSpeed),
+      this.#track.view());
+  }
+
+  /** At the end, it starts again. */
+  #run() {
+    const { isAtEnd, playhead } = this.#player;
+    if (isAtEnd) this.pacer.scrubTo(playhead.recording.startMs);
+    this.pacer.run();
+  }
+
+  /** @type {(width: number) => Child} */
+  #trackView(width) {
+    const { t } = this.#player;
+    if (!this.pacer.clock || width === 0) return null;
+    const { recording: { startMs, endMs }, nowMs } = this.pacer.clock;
+    const length = Math.max(1, Math.ceil((endMs - startMs) / SECOND));
+    const now = nowMs === endMs ? length : Math.floor((nowMs - startMs) / SECOND);
+    const alert = ((this.#alertMs() ?? startMs) - startMs) / SECOND;
+    const track = { width, left: INSET, right: width - INSET, y: HEIGHT / 2 };
+    const trackWidth = track.right - track.left;
+    const elapsedMs = (/** @type {number} */ second) => Math.min(second * SECOND, endMs - startMs);
+    const describe = (/** @type {number} */ second) => timeText(elapsedMs(second), this.#clockMs);
+    const placeAt = (/** @type {number} */ second) =>
+      ({ vars: { place: `${INSET + trackWidth * second / length}px` } });
+    const picture = [
+      h("svg", { width, "height": HEIGHT, "aria-hidden": true }, trackView(track)),
+      h("div", { "class": "run-labels", "aria-hidden": true },
+        h("span", { class: "bell", ...placeAt(alert) }, t("incident.alert"), BELL),
+        h("b", placeAt(now), describe(now)),
+        ticksOf(length, now, trackWidth).map((each) => h("span", placeAt(each), describe(each)))),
+    ];
+    return this.#scrubber.view(track, { position: now, end: length, step: 1, describe,
+      label: t("incident.time", { time: describe(alert) }),
+      onScrub: (second) => this.pacer.scrubTo(startMs + elapsedMs(second)) }, picture);
+  }
 }

@@ -1,8 +1,9 @@
 // Adds incidents to the views that have the cluster view.
 
+import { readSource } from "../source/source.js";
 import debriefStyles from "./debrief.css";
-import styles from "./incident.css";
 import { Incident } from "./incident.js";
+import styles from "./incident.css";
 import playerStyles from "./player.css";
 
 /** @import { Views } from "../../embed/session.js" */
@@ -10,6 +11,6 @@ import playerStyles from "./player.css";
 /** @type {(views: Views) => Views} */
 export const withIncident = (views) => ({
   ...views,
-  incident: (context) => new Incident(context),
+  incident: async (context, call) => new Incident(context, await readSource(context, call)),
   styles: views.styles + styles + playerStyles + debriefStyles,
 });

@@ -21,16 +21,19 @@ export const NOTE_EXAMPLES = {
 /** The course sets it. An author's site has no playground page, so its notes have no link. */
 export const playgroundPage = { url: "" };
 
-/** @param {Player} player */
-export function kafkaNotesView(player) {
-  const { t, recording, step, closedNotes, surfaces } = player;
+/**
+ * @param {Player} player
+ * @param {Set<string>} closedNotes the ids of those that the reader has closed
+ */
+export function kafkaNotesView({ t, recording, step, surfaces }, closedNotes) {
   const noted = recording?.steps.filter((each, i) => each.kafkaNotes && i <= step).at(-1);
   const notes = noted?.kafkaNotes?.filter(({ id }) => !closedNotes.has(id)) ?? [];
   if (!noted || !notes[0]) return null;
 
   function close() {
     for (const { id } of notes) closedNotes.add(id);
-    surfaces.scrubber.element?.querySelector("input")?.focus(); // the button is about to go
+    const scrubber = surfaces.kafkaNotes.element?.parentElement?.querySelector(".scrubber");
+    scrubber?.querySelector("input")?.focus(); // the button is about to go
     surfaces.kafkaNotes.draw();
   }
 

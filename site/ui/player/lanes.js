@@ -54,11 +54,11 @@ const STATUSES = {
  * @param {number} left
  * @param {number} right
  */
-function laneView({ stage }, { actors, y }, left, right) {
+function laneView({ picture }, { actors, y }, left, right) {
   const actor = actors.length === 1 ? actors[0] : undefined;
   return [
-    actor && glyph(stage.iconOf(actor.id), 22, y, 18, "soft"),
-    actor ? label(stage.fitName(actor.name, left - 43), 36, y,
+    actor && picture.iconOf && glyph(picture.iconOf(actor.id), 22, y, 18, "soft"),
+    actor ? label(picture.fitName?.(actor.name, left - 43) ?? actor.name, 36, y,
       { anchor: "start", weight: 600, max: left - 43 })
       : label(`+${actors.length}`, 13, y, { anchor: "start", colour: "soft", weight: 600 }),
     line([[left, y], [right, y]], "hair"),

@@ -1,125 +1,168 @@
-// Plays a story: the stage, a sentence, the transport and the lanes, all following one playhead.
+// Plays a story: a picture, a sentence and a transport, all following one playhead. Every widget
+// contains this one player, and may give it another picture, pacer or transport.
 
 import { h } from "../dom.js";
+import { LAYOUTS } from "../layouts.js";
 import { Lazy } from "../lazy.js";
-import { STANDARD_HEIGHT } from "../stage/layout.js";
 import { Stage } from "../stage/stage.js";
+import { EventPacer } from "./event-pacer.js";
+import { EventTransport, lanesSurface } from "./event-transport.js";
 import { FrameLoop } from "./frame-loop.js";
 import { kafkaNotesView } from "./kafka-notes.js";
-import { finaleOf, keyEventOf } from "./key-event.js";
+import { finaleOf } from "./key-event.js";
 import { PACES } from "./pacing.js";
 import { Playhead } from "./playhead.js";
 import { Recording } from "./recording.js";
-import { Scrubber } from "./scrubber.js";
+import { paperPicture, pictureBox, sentenceBox } from "./scene.js";
 import { accountOf } from "./selection.js";
-import { sentenceOf, sentenceView } from "./sentence.js";
-import { getSpeed } from "./speed.js";
-import { PAPER_WIDTH, Surface, measureSoon } from "./surface.js";
+import { Surface, measureSoon } from "./surface.js";
 import { tracksOf } from "./tracks.js";
-import { transportButtons } from "./transport.js";
 
 /** @import { PlayStep, Story } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
+/** @import { Layout } from "../layouts.js" */
 /** @import { Guess } from "../stage/emphasis.js" */
 /** @import { Fault } from "../stage/stage.js" */
 /** @import { Translate } from "../types.js" */
+/** @import { Caption } from "./captions.js" */
 /** @import { Pace } from "./pacing.js" */
 /** @import { Account, Selected } from "./selection.js" */
+/** @import { Pacer, Picture, PlayOptions, Transport } from "./types.js" */
 
-/** @typedef {(actor: string) => Fault[]} Faults */
+/** @typedef {"stage" | "sentence" | "kafkaNotes" | "lanes" | "tools"} SurfaceName */
 /**
- * @typedef {"stage" | "sentence" | "buttons" | "scrubber" | "kafkaNotes" | "lanes" | "tools"} Part
+ * @typedef {object} LoadOptions
+ * @property {PlayStep[]} [steps]
+ * @property {Record<string, string>} [icons]
+ * @property {boolean} [hasBytes]
+ * @property {Recording[]} [peers] other runs, for which the axes leave room
+ */
+/**
+ * @typedef {object} ViewOptions
+ * @property {(actor: string) => Fault[]} [faults]
+ * @property {Guess | null} [guess]
+ * @property {number[]} [range] the steps that the transport is limited to
+ * @property {Child} [extra] ends the transport
+ * @property {Child} [poster] stands in for the picture until there is a story
+ * @property {Child} [empty] stands on the stage, or under the poster, until there is a story
+ * @property {string} [longestCaption] the sentence's box has room for this text
  */
 
-/**
- * `extra` ends the transport. `empty` stands on the stage, or under the poster, until there is a
- * story.
- * @typedef {{ faults?: Faults, extra?: Child, range?: number[], empty?: Child,
- *   guess?: Guess | null, isFitted?: boolean, poster?: Child }} ViewOptions
- */
-
-/** More commands with events than this are a story, and not what one press does. */
-const MAX_PRESS_COMMANDS = 3;
-const PAPER_LANES_HEIGHT = 132;
-/** With a group or transactions: lanes of 21 px for a broker, the coordinator and five clients. */
-const CROWDED_HEIGHT = 7 * 21 + 6;
-
-const lazyLanes = new Lazy(() => import("./lanes.js"));
 const lazyTools = new Lazy(() => import("./tools.js"));
 
 export class Player {
+  #layout;
+  #captions;
+  /** @type {{ picture: Picture, pacer: Pacer, transport: Transport }} */
+  #parts;
+  /** @type {Surface[]} all that are drawn when the playhead has moved */
+  #followers = [];
+  #hasStory = false;
+  #playhead = new Playhead(new Recording({ setup: [], steps: [], complete: true }));
+  #tracks = tracksOf(this.#playhead.recording);
+  /** @type {Recording[]} */
+  #peers = [];
+  /** @type {{ selected: Selected, account: Account } | null} */
+  #selection = null;
+  #notice = "";
+  /** @type {ViewOptions} */
+  #options = {};
+  #range = [0, Infinity];
+  /** The playhead or the selection has changed since everything was drawn. */
+  #isStale = false;
+  #loop = new FrameLoop((elapsedMs, now) => {
+    if (this.isPlaying) this.pacer.advance(elapsedMs * this.pacer.speed, now);
+    return this.isPlaying;
+  });
+
   /**
    * @param {Translate} t
-   * @param {() => void} onMove called when the event, the playing state or the selection changes;
-   *   while playing, once for each step
+   * @param {object} [options]
+   * @param {() => void} [options.onMove] called when the event, the playing state or the selection
+   *   changes; while playing, once for each step
+   * @param {Layout} [options.layout]
+   * @param {() => Caption[]} [options.captions] an author's words for the story
    */
-  constructor(t, onMove) {
+  constructor(t, { onMove = () => {}, layout = LAYOUTS.embed, captions = () => [] } = {}) {
+    /** @readonly */
     this.t = t;
+    /** @readonly */
     this.onMove = onMove;
-    /** @type {Recording | null} */
-    this.recording = null;
-    this.playhead = new Playhead(new Recording({ setup: [], steps: [], complete: true }));
-    this.tracks = tracksOf(this.playhead.recording);
-    /** @type {Selected | null} */
-    this.selected = null;
-    /** @type {Account | null} */
-    this.account = null;
-    this.notice = "";
-    /** it has a time axis in place of the lanes: the cluster view's does, in Kafka mode */
-    this.isTimed = false;
-    /** it is in the lesson layout: one large picture, one sentence and one row of buttons */
-    this.isLesson = false;
-    /** @type {() => import("./captions.js").Caption[]} an author's words for the story */
-    this.captions = () => [];
-    /** the sentence's box has room for this text */
-    this.longestCaption = "";
-    /** @type {Recording[]} a slider's runs at both of its ends, for which the axes leave room */
-    this.peers = [];
-    /** what the cluster view shows: a partition, "overview", or "" for the story's default */
-    this.opened = "";
-    /** @type {Set<string>} the ids of the notes on Kafka that the reader has closed */
-    this.closedNotes = new Set();
-    /** @private @type {Guess | null} */
-    this.guess = null;
-    /** @private @type {Faults} */
-    this.faults = () => [];
-    /** @private @type {Child} */
-    this.empty = null;
-    /** @private the stage has a box of a fixed height */
-    this.isFitted = false;
-    /** @private @type {Child} */
-    this.poster = null;
-    /** @private the steps that the transport is limited to */
-    this.range = [0, Infinity];
-    /** @private the playhead or the selection has changed since everything was drawn */
-    this.isStale = false;
-    /** @private */
-    this.loop = new FrameLoop(this);
-
-    this.stage = new Stage(t, () => this.surfaces.stage.draw());
-    this.scrubber = new Scrubber(this);
-    /** offersSpeed is false where the transport has a speed of its own */
-    this.tools = { offersSpeed: true, isStateShown: false };
-    /** @type {Record<Part, Surface>} */
+    this.#layout = layout;
+    this.#captions = () => this.#layout.hasCaptions ? captions() : [];
+    /** @type {Set<string>} */
+    const closedNotes = new Set();
+    const toolsState = { isStateShown: false };
+    const drawTools = () => this.surfaces.tools.draw();
+    /** @readonly @type {Readonly<Record<SurfaceName, Surface>>} */
     this.surfaces = {
       stage: new Surface({ class: "player-stage", part: "picture" },
-        (width, height) => this.stageView(width, height), () => this.paperPicture()),
-      sentence: new Surface({ class: "sentence" }, (width, height) => this.poster && !this.notice
-        ? h("div", { class: "invitation" }, this.empty) : this.sentenceView(width, height)),
-      buttons: new Surface({ class: "transport-buttons" }, () => transportButtons(this)),
-      scrubber: new Surface({ class: "scrubber" }, (width) => this.scrubber.view(width)),
-      kafkaNotes: new Surface({ class: "kafka-notes", "aria-live": "polite" },
-        () => kafkaNotesView(this)),
-      lanes: new Surface({ class: "lanes", tabindex: -1, onkeydown: this.onkeydown },
-        (width, height) => this.lanesContent(width, height), () => this.lanesContent(PAPER_WIDTH,
-          this.tracks.isCrowded ? CROWDED_HEIGHT : PAPER_LANES_HEIGHT)),
-      tools: new Surface({ class: "player-tools" }, () => this.toolsContent()),
+        (width, height) => pictureBox(this, this.#options, width, height),
+        () => paperPicture(this)),
+      sentence: new Surface({ class: "sentence" },
+        (width, height) => sentenceBox(this, this.#options, width, height)),
+      kafkaNotes: new Surface({ "class": "kafka-notes", "aria-live": "polite" },
+        () => kafkaNotesView(this, closedNotes)),
+      lanes: lanesSurface(this, this.#onkeydown),
+      tools: new Surface({ class: "player-tools" },
+        () => lazyTools.view(t, drawTools, ({ toolsView }) => toolsView(this, toolsState))),
     };
+    this.follow(...Object.values(this.surfaces));
+    this.#parts = {
+      picture: new Stage(t, () => this.surfaces.stage.draw()),
+      pacer: new EventPacer(this),
+      transport: new EventTransport(this),
+    };
+  }
+
+  get layout() {
+    return this.#layout;
+  }
+
+  get picture() {
+    return this.#parts.picture;
+  }
+
+  get pacer() {
+    return this.#parts.pacer;
+  }
+
+  get transport() {
+    return this.#parts.transport;
+  }
+
+  get playhead() {
+    return this.#playhead;
+  }
+
+  get recording() {
+    return this.#hasStory ? this.#playhead.recording : null;
+  }
+
+  get tracks() {
+    return this.#tracks;
+  }
+
+  get peers() {
+    return this.#peers;
+  }
+
+  get selected() {
+    return this.#selection?.selected ?? null;
+  }
+
+  /** What the story says about the selected record. */
+  get account() {
+    return this.#selection?.account ?? null;
+  }
+
+  get notice() {
+    return this.#notice;
   }
 
   /** Counts events: 7.4 is 40 % into the 8th. */
   get time() {
-    return this.playhead.time;
+    return this.#playhead.time;
   }
 
   /** The step of the current event; -1 before any. */
@@ -129,99 +172,99 @@ export class Player {
 
   /** How many steps have been wholly played. */
   get stepsDone() {
-    const { events, starts, steps } = this.playhead.recording;
+    const { events, starts, steps } = this.#playhead.recording;
     return events[Math.floor(this.time)]?.step ?? Math.max(starts.length, steps.length);
   }
 
-  get isPlaying() {
-    return this.playhead.isPlaying;
+  get stepsBegun() {
+    return Math.max(this.stepsDone, this.step + 1);
   }
 
-  get speed() {
-    return getSpeed();
+  get isTimed() {
+    return this.pacer.isTimed;
+  }
+
+  get isPlaying() {
+    return this.#playhead.isPlaying;
   }
 
   get isAtEnd() {
-    return this.playhead.position === this.playhead.beats.length;
+    return this.#playhead.isAtEnd;
   }
 
   /** The first and last positions that the transport can reach. */
   get limits() {
-    const [first = 0, last = 0] = this.range.map((step) => this.playhead.positionOf(step));
+    const [first = 0, last = 0] = this.#range.map((step) => this.#playhead.positionOf(step));
     return { first, last };
   }
 
   /**
-   * @param {Story} story
-   * @param {{ steps?: PlayStep[], icons?: Record<string, string>, hasBytes?: boolean }} [options]
+   * Replaces some parts, before the first story. The cluster's are downloaded later than a player.
+   * @param {{ picture?: Picture, pacer?: Pacer, transport?: Transport }} parts
    */
-  load(story, { steps, ...options } = {}) {
-    this.recording = new Recording(story, steps);
-    this.poster = null;
-    this.playhead = this.playheadFor(this.recording);
-    this.tracks = tracksOf(this.recording, this.range);
-    this.stage.load(this.recording, { ...options, peers: this.peers, isLesson: this.isLesson });
+  equip(parts) {
+    this.#parts = { ...this.#parts, ...parts };
+  }
+
+  /** @param {...Surface} surfaces to be drawn whenever the playhead has moved */
+  follow(...surfaces) {
+    this.#followers.push(...surfaces);
+  }
+
+  /** @param {Layout} layout */
+  setLayout(layout) {
+    if (layout === this.#layout) return;
+    this.#layout = layout;
+    if (this.#hasStory) this.report();
+  }
+
+  /** @type {(story: Story, options?: LoadOptions) => void} */
+  load(story, { steps, peers = [], ...options } = {}) {
+    const recording = new Recording(story, steps);
+    this.#hasStory = true;
+    this.#peers = peers;
+    this.#playhead = this.pacer.playheadFor(recording);
+    this.#tracks = tracksOf(recording, this.#range);
+    this.picture.load(recording, { ...options, peers, isSimplified: this.#layout.isSimplified });
     this.moved();
     measureSoon(this.surfaces.stage); // a story sets its height, which the observer reports late
   }
 
-  /** @param {Recording} recording */
-  playheadFor(recording) {
-    return new Playhead(recording, (beat) => sentenceOf(this.t, beat));
-  }
-
-  /**
-   * Puts the playhead before a step.
-   * @param {number} step
-   */
+  /** @param {number} step before which the playhead is put */
   seek(step) {
-    this.playhead.cue(step, step);
+    this.#playhead.cue(step, step);
     this.moved();
   }
 
   /**
    * Plays the steps from fromStep up to, but not including, toStep.
-   * @param {number} fromStep
-   * @param {number} [toStep]
-   * @param {{ isFast?: boolean, isStory?: boolean, key?: string | undefined }} [options] key: makes
-   *   them one guided step, which rests on the event of that name, or with "" on the engine's
-   *   choice. isStory gives that step time for more sentences
+   * @type {(fromStep: number, toStep?: number, options?: PlayOptions) => void}
    */
-  play(fromStep, toStep = Infinity, { isFast = false, isStory = false, key } = {}) {
-    const { playhead } = this;
-    playhead.cue(fromStep, toStep);
-    const end = playhead.positionOf(toStep);
-    const commands = playhead.recording.story.steps.slice(fromStep, toStep)
-      .filter((events) => events.length > 0);
-    const isLong = key === undefined && commands.length > MAX_PRESS_COMMANDS;
-    const pace = isStory ? PACES.story : PACES.press;
-    if (isFast) this.playTo(end, PACES.run);
-    else if (isLong) this.playTo(end, PACES.story);
-    else this.playTo(end, pace, (events) => keyEventOf(events, key) ?? keyEventOf(events));
+  play(fromStep, toStep = Infinity, options = {}) {
+    const isWhole = options.key === undefined && (fromStep === 0 || options.isFast);
+    if (isWhole) this.picture.open?.("");
+    this.pacer.play(fromStep, toStep, options);
   }
 
   /** Skips to where playing would come to rest. */
   finish() {
-    this.playhead.advance(Infinity);
+    this.#playhead.advance(Infinity);
     this.moved();
   }
 
   pause() {
-    if (this.isPlaying) this.moveTo(this.playhead.position);
+    this.pacer.pause();
   }
 
-  /**
-   * Shows a notice in place of the sentence until the playhead moves.
-   * @param {string} text
-   */
+  /** @param {string} text takes the place of the sentence until the playhead moves */
   say(text) {
-    this.notice = text;
+    this.#notice = text;
     this.surfaces.sentence.draw();
   }
 
   /** @param {number} position counted in beats */
   moveTo(position) {
-    this.playhead.moveTo(position);
+    this.#playhead.moveTo(position);
     this.moved();
   }
 
@@ -231,16 +274,15 @@ export class Player {
    * @param {Parameters<Playhead["play"]>[2]} [chooseKey]
    */
   playTo(position, pace = PACES.watch, chooseKey = finaleOf) {
-    this.animate(() => this.playhead.play(position, pace, chooseKey));
+    this.animate(() => this.#playhead.play(position, pace, chooseKey));
   }
 
   /** @param {() => void} start sets the playhead in motion */
   animate(start) {
-    const { playhead, loop } = this;
-    playhead.isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
-    playhead.captions = this.captions();
+    this.#playhead.isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+    this.#playhead.captions = this.#captions();
     start();
-    loop.start();
+    if (this.isPlaying) this.#loop.start();
     this.moved();
   }
 
@@ -249,146 +291,74 @@ export class Player {
    * @param {Selected | null} selected
    */
   select(selected) {
-    const { playhead, t } = this;
-    playhead.moveTo(playhead.count);
-    this.account = selected && accountOf(t, playhead.recording, selected, playhead.time);
-    this.selected = this.account && selected;
-    this.notice = "";
+    this.pacer.settle();
+    const account = selected && accountOf(this.t, this.#playhead.recording, selected, this.time);
+    this.#selection = account && { selected, account };
+    this.#notice = "";
     this.report();
+  }
+
+  /** Drops the selection and the notice, which were about another moment. */
+  moved() {
+    this.#selection = null;
+    this.#notice = "";
+    this.report();
+  }
+
+  /** Tells the widget where the playhead is, and draws everything. */
+  report() {
+    this.#isStale = true;
+    this.pacer.noteRedraw();
+    this.onMove();
+    // A press loads and then plays, and its element renders too. All of that is drawn once.
+    queueMicrotask(() => this.#isStale && this.draw());
+  }
+
+  draw() {
+    this.#isStale = false;
+    this.drawExcept();
+  }
+
+  /** @param {...Surface} drawn those that are up to date */
+  drawExcept(...drawn) {
+    for (const surface of this.#followers) {
+      if (!drawn.includes(surface)) surface.draw();
+    }
   }
 
   /** @param {ViewOptions} [options] */
   view(options = {}) {
     const { stage, sentence, kafkaNotes } = this.surfaces;
     this.prepare(options);
-    return this.box(stage.view(), sentence.view(), this.transportView(options.extra),
+    return this.box(stage.view(), sentence.view(), this.transport.view(options.extra),
       kafkaNotes.view());
   }
 
   /**
-   * Takes what the element around the player decides, and brings the surfaces up to date.
-   * @param {ViewOptions} [options]
+   * Takes what the widget around the player decides, and brings the surfaces up to date.
+   * @param {ViewOptions} options
    */
-  prepare({ faults = () => [], range = [0, Infinity], empty = null, guess = null,
-    isFitted = false, poster } = {}) {
-    this.playhead.captions = this.captions();
-    this.faults = faults;
-    this.empty = empty;
-    this.poster = !this.recording && poster;
-    this.guess = guess;
-    this.isFitted = isFitted;
-    if (String(range) !== String(this.range)) {
-      this.range = range;
-      this.tracks = tracksOf(this.playhead.recording, range);
-      this.isStale = true;
+  prepare(options) {
+    const { range = [0, Infinity] } = options;
+    this.#options = options;
+    this.#playhead.captions = this.#captions();
+    if (String(range) !== String(this.#range)) {
+      this.#range = range;
+      this.#tracks = tracksOf(this.#playhead.recording, range);
+      this.#isStale = true;
     }
-    if (this.isStale || !this.recording) this.draw();
-    else this.surfaces.stage.draw(); // its fault buttons are the element's
+    if (this.#isStale || !this.#hasStory) this.draw();
+    else this.surfaces.stage.draw(); // its fault buttons are the widget's
   }
 
   /** @param {...Child} parts of the player */
   box(...parts) {
-    const isUnplayed = this.playhead.count <= this.limits.first;
+    const isUnplayed = this.#playhead.count <= this.limits.first;
     const classes = `player${isUnplayed ? " unplayed" : ""}${this.isTimed ? " timed" : ""}`;
-    return h("div", { class: classes, onkeydown: this.onkeydown }, parts);
+    return h("div", { class: classes, onkeydown: this.#onkeydown }, parts);
   }
 
-  /** @type {(width: number, height: number) => Child} */
-  sentenceView(width, height) {
-    return sentenceView(this, width, height);
-  }
-
-  /** @type {(extra: Child) => Child} */
-  transportView(extra) {
-    const { buttons, scrubber } = this.surfaces;
-    return h("div", { class: "transport" }, buttons.view(), scrubber.view(), extra);
-  }
-
-  lanesView() {
-    const least = this.tracks.isCrowded ? CROWDED_HEIGHT : 0;
-    return this.isTimed ? null : this.surfaces.lanes.view({ vars: { least: `${least}px` } });
-  }
-
-  toolsView() {
-    return this.surfaces.tools.view();
-  }
-
-  /** @private @type {(width: number, height: number) => Child} */
-  lanesContent(width, height) {
-    return lazyLanes.view(this.t, this.redraw,
-      ({ lanesPicture }) => lanesPicture(this, width, height));
-  }
-
-  /** @private @returns {Child} */
-  toolsContent() {
-    return lazyTools.view(this.t, this.redraw, ({ toolsView }) => toolsView(this));
-  }
-
-  /** @private */
-  redraw = () => this.draw();
-
-  /** @private */
-  onkeydown = (/** @type {KeyboardEvent} */ event) => {
+  #onkeydown = (/** @type {KeyboardEvent} */ event) => {
     if (event.key === "Escape" && this.selected) this.select(null);
   };
-
-  /**
-   * @param {number} width
-   * @param {number} height
-   */
-  stagePicture(width, height) {
-    const { time, selected, faults, guess, isFitted, playhead: { keyEvent, isCalm } } = this;
-    const onSelect = (/** @type {Selected | null} */ record) => this.select(record);
-    return this.stage.view({ width, height, time, isCalm, selected, onSelect, faults, keyEvent,
-      guess, isFitted, firstStep: this.range[0] });
-  }
-
-  /** The stage at rest and without its buttons, as a picture that scales. */
-  paperPicture() {
-    const { stage, time, selected, playhead: { keyEvent } } = this;
-    const [width, height] = [PAPER_WIDTH, stage.height(PAPER_WIDTH)];
-    const frame = { width, height, time, selected, keyEvent, isCalm: true, isFile: true };
-    return this.recording && h("svg", { class: "paper-picture", viewBox: `0 0 ${width} ${height}` },
-      stage.view(frame).children[0]);
-  }
-
-  /**
-   * The strut gives the box its least height. The picture fills the box, which a page may stretch.
-   * @type {(width: number, height: number) => Child}
-   */
-  stageView(width, height) {
-    if (this.poster) return this.poster;
-    const isReady = this.recording !== null && width > 0;
-    const least = isReady ? this.stage.height(width) : STANDARD_HEIGHT;
-    return [h("div", { class: "strut", vars: { height: `${least}px` } }),
-      isReady && h("div", { class: "canvas" },
-        this.stagePicture(width, this.isFitted ? height : Math.max(least, height))),
-      !this.recording && h("div", { class: "empty" }, this.empty)];
-  }
-
-  /** @type {(elapsedMs: number, now: number) => void} */
-  advance(elapsedMs, now) {
-    this.loop.advance(elapsedMs, now);
-  }
-
-  moved() {
-    this.selected = this.account = null;
-    this.notice = "";
-    this.report();
-  }
-
-  report() {
-    this.loop.noteReport();
-    this.isStale = true;
-    this.onMove();
-    // A press loads and then plays, and its element renders too. All of that is drawn once.
-    queueMicrotask(() => this.isStale && this.draw());
-  }
-
-  /** @private */
-  draw() {
-    this.loop.chores = [];
-    this.isStale = false;
-    for (const surface of Object.values(this.surfaces)) surface.draw();
-  }
 }

@@ -50,6 +50,10 @@ export class Playhead {
     return this.position < this.target;
   }
 
+  get isAtEnd() {
+    return this.position === this.beats.length;
+  }
+
   /** How many beats have begun. */
   get count() {
     return Math.ceil(this.position);

@@ -1,98 +1,99 @@
-// The whole story on one line: a range input over ticks for commands and markers for past faults.
+// The scrubber of every player: a playhead on a track, over a picture that its caller draws. An
+// unseen range input serves the keyboard and screen readers. The pointer has the whole picture.
 
 import { h } from "../dom.js";
 import { clamp } from "../stage/geometry.js";
-import { chipOf, glyph, rect } from "../stage/marks.js";
+import { rect } from "../stage/shapes.js";
 
-/** @import { VNode } from "../dom.js" */
-/** @import { Player } from "./player.js" */
+/** @import { Child } from "../dom.js" */
 
-/** @typedef {{ from: number, view: VNode }} Mark it shows once the playhead is past from */
+/**
+ * Where the track is in its picture. A line hangs from the playhead down to `bottom`.
+ * @typedef {{ width: number, left: number, right: number, y: number, bottom?: number }} Track
+ */
+/**
+ * Positions count from 0, in any unit.
+ * @typedef {object} Scale
+ * @property {number} position of the playhead
+ * @property {number} end how far the reader can go
+ * @property {number} [span] the position at the right end of the track, if that is beyond the end
+ * @property {number} step of an arrow key
+ * @property {string} label
+ * @property {(position: number) => string} describe
+ * @property {(position: number) => void} onScrub gets a whole number
+ */
+/** @typedef {PointerEvent & { currentTarget: Element }} DragEvent */
 
-const HEIGHT = 44;
-/** Half the width of the input's thumb, as in player.css. */
-const INSET = 8;
-const MARKER_GAP = 12;
-const TICK_GAP = 5;
+/** A finger that has moved less than this sideways may be about to scroll the page. */
+const DRAG_FROM = 6;
 
-/** @type {Record<string, [icon: string, colour: string]>} by the kind of a chip, gravest first */
-const MARKERS = {
-  lost: ["cross", "cut"],
-  dropped: ["cross", "cut"],
-  held: ["clock", "differs"],
-  fault: ["fault", "ink"],
-  frozen: ["freeze", "ink"],
-  group: ["group", "indigo"],
-  error: ["error", "differs"],
-  elect: ["elect", "indigo"],
-  restart: ["restart", "ink"],
-};
+/**
+ * Draws the bare track. It is a part of the picture, so that files and paper have it too.
+ * @param {Pick<Track, "left" | "right" | "y">} track
+ */
+export const trackView = ({ left, right, y }) =>
+  rect({ x: left - 2, y: y - 2, w: right - left + 4, h: 4 }, 2, "hair");
 
 export class Scrubber {
-  /** @param {Player} player */
-  constructor(player) {
-    this.player = player;
-    /** @private @type {{ inputs: unknown[], marks: Mark[] } | null} they are not drawn per event */
-    this.marks = null;
+  /** @type {(Track & Scale) | null} the latest, for the handlers */
+  #shown = null;
+  /** @type {{ x: number, isDragging: boolean } | null} */
+  #press = null;
+
+  /** @type {(track: Track, scale: Scale, picture: Child) => Child} */
+  view(track, scale, picture) {
+    const { left, right, y, bottom = y } = track;
+    const { position, end, span = end, step, label, describe } = scale;
+    this.#shown = { ...track, ...scale };
+    const steps = position < end ? Math.floor(position / step) : Math.ceil(end / step);
+    // In whole pixels, so that most frames repaint nothing.
+    const moveTo = [Math.round(clamp(position / (span || 1), 0, 1) * (right - left)), 0];
+    const vars = { left: `${left}px`, track: `${y}px`, bottom: `${bottom}px` };
+    return h("div", { class: "scrubber", vars },
+      picture,
+      h("input", { "type": "range", "min": 0, "max": Math.ceil(end / step), "value": String(steps),
+        "aria-label": label, "aria-valuetext": describe(Math.min(steps * step, end)),
+        "oninput": this.#onInput }),
+      this.#dragArea,
+      h("div", { class: "scrubber-played" }, h("div", { moveTo })),
+      h("div", { class: "scrubber-playhead", moveTo }));
   }
 
-  /** @param {number} width */
-  view(width) {
-    const { player } = this;
-    const { t, playhead: { beats, count }, limits: { first, last } } = player;
-    const xOf = (/** @type {number} */ position) =>
-      INSET + clamp((position - first) / (last - first || 1), 0, 1) * (width - 2 * INSET);
-    const inputs = [beats, first, last, width];
-    if (!this.marks?.inputs.every((input, i) => input === inputs[i])) {
-      this.marks = { inputs, marks: this.marksOf(first, last, xOf) };
-    }
-    const x = xOf(count);
-    const value = clamp(count, first, last) - first;
-    const oninput = (/** @type {any} */ { target }) => player.moveTo(first + Number(target.value));
-    return [
-      h("svg", { width, "height": HEIGHT, "aria-hidden": true }, width > 0 && [
-        rect({ x: INSET, y: 25, w: width - 2 * INSET, h: 4 }, 2, "hair"),
-        h("g", null, this.marks.marks.map(({ from, view }) => from < x && view)),
-        rect({ x: INSET, y: 25, w: x - INSET, h: 4 }, 2, "indigo"),
-        rect({ x: x - 7, y: 20, w: 14, h: 14 }, 7, "indigo", "sheet", { "stroke-width": 2 })]),
-      h("input", { "type": "range", "min": 0, "max": last - first, "value": String(value), oninput,
-        "aria-label": t("player.timeline"), "aria-valuetext": value === 0 ? t("player.start")
-          : t("player.position", { count: value, total: last - first }) }),
-    ];
+  #onInput = (/** @type {{ target: HTMLInputElement }} */ { target }) =>
+    this.#scrub(Number(target.value) * (this.#shown?.step ?? 0));
+
+  #dragArea = h("div", {
+    class: "scrubber-drag",
+    onpointerdown: (/** @type {DragEvent} */ event) => {
+      if (event.button !== 0) return;
+      event.preventDefault();
+      event.currentTarget.setPointerCapture(event.pointerId);
+      this.#press = { x: event.clientX, isDragging: event.pointerType === "mouse" };
+      if (this.#press.isDragging) this.#follow(event);
+    },
+    onpointermove: (/** @type {DragEvent} */ event) => {
+      if (!this.#press) return;
+      this.#press.isDragging ||= Math.abs(event.clientX - this.#press.x) >= DRAG_FROM;
+      if (this.#press.isDragging) this.#follow(event);
+    },
+    onpointerup: (/** @type {DragEvent} */ event) => this.#press && this.#follow(event),
+    onlostpointercapture: () => {
+      this.#press = null;
+    },
+  });
+
+  /** @param {DragEvent} event */
+  #follow({ currentTarget: { parentElement: root }, clientX }) {
+    if (!root || !this.#shown) return;
+    const { width, left, right, end, span = end } = this.#shown;
+    const box = root.getBoundingClientRect(); // a slide may be scaled
+    const x = (clientX - box.left) * width / box.width;
+    root.querySelector("input")?.focus({ preventScroll: true });
+    this.#scrub(Math.round((x - left) / (right - left) * span));
   }
 
-  /**
-   * @private
-   * @param {number} first
-   * @param {number} last
-   * @param {(position: number) => number} xOf
-   * @returns {Mark[]}
-   */
-  marksOf(first, last, xOf) {
-    const { recording, beats } = this.player.playhead;
-    /** @type {number[]} */
-    const ticks = [];
-    /** @type {Record<string, number[]>} */
-    const wanted = Object.fromEntries(Object.keys(MARKERS).map((kind) => [kind, []]));
-    const add = (/** @type {number[] | undefined} */ xs, /** @type {number} */ x) =>
-      xs && x - (xs.at(-1) ?? -Infinity) >= TICK_GAP && xs.push(x);
-    beats.slice(first, last).forEach(({ event }, i) => {
-      if (event.index === recording.startOf(event.step)) add(ticks, xOf(first + i));
-      add(wanted[chipOf(event, recording).kind], xOf(first + i + 0.5));
-    });
-    /** @type {number[]} */
-    const taken = [];
-    const markers = Object.entries(MARKERS).flatMap(([kind, [icon, colour]]) =>
-      (wanted[kind] ?? []).flatMap((x) => {
-        // A marker may stand a little to the right of its event, to clear a graver one.
-        const place = [x, x + MARKER_GAP / 2].find((each) => each <= xOf(last)
-          && taken.every((other) => Math.abs(each - other) >= MARKER_GAP));
-        if (place === undefined) return [];
-        taken.push(place);
-        return { from: x,
-          view: h("g", { "data-marker": kind }, glyph(icon, place, 12, 14, colour)) };
-      }));
-    const view = h("g", null, ticks.map((x) => rect({ x: x - 1, y: 23, w: 2, h: 8 }, 1, "line")));
-    return [{ from: 0, view }, ...markers];
+  /** @param {number} position */
+  #scrub(position) {
+    this.#shown?.onScrub(clamp(position, 0, this.#shown.end));
   }
 }

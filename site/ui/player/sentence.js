@@ -56,13 +56,6 @@ export const captionIn = ({ notice, account, playhead }) =>
   notice || account ? null : playhead.caption;
 
 /**
- * An unseen copy of the longest caption, which gives the sentence's box its height.
- * @param {Player} player
- */
-export const spaceForCaptions = ({ isLesson, longestCaption }) =>
-  isLesson && h("span", { "class": "longest", "data-text": longestCaption });
-
-/**
  * @param {Player} player
  * @param {number} time counted in events
  */
@@ -106,14 +99,14 @@ export function sentenceView(player, width, height) {
   const { mark, text } = narration(player);
   const size = sentenceSize(mark + text, width, height);
   const doesTimePass = elapsedMs(player, playhead.beats[limits.last - 1]?.end ?? 0) > 0;
+  const hasClock = doesTimePass || !player.layout.isSimplified;
   const live = { "aria-live": "polite", "aria-atomic": true };
   return [
-    (doesTimePass || !player.isLesson) && h("span", { class: "clock", title: t("player.clock") },
+    hasClock && h("span", { class: "clock", title: t("player.clock") },
       player.recording && [icon("clock", 16), clockText(t, elapsedMs(player, playhead.time))]),
     caption ? h("p", { class: "caption", ...live }, caption.content)
       : h("p", { class: player.notice && "notice", vars: { size: `${size}px` },
         tabindex: width > 0 && text !== "" && size === 12 && 0, ...live },
       mark && h("mark", null, mark), text),
-    spaceForCaptions(player),
   ];
 }

@@ -82,7 +82,7 @@ export class Surface {
   view(props) {
     const mount = (/** @type {HTMLElement} */ element) => {
       this.element = element;
-      this.draw();
+      this.#drawIn(element);
       // Drawing inside the observer's callback could resize what other observers have just seen.
       this.observer ??= new ResizeObserver(() => requestAnimationFrame(() => measureSoon(this)));
       this.observer.disconnect();
@@ -92,9 +92,16 @@ export class Surface {
     return h("div", { ...this.props, ...props, key: this, mount });
   }
 
+  /** Does nothing while the widget does not show this surface. */
   draw() {
-    if (!this.element) return;
-    render(this.element, isPrinting && this.paper?.() || this.content(this.width, this.height));
+    const { element } = this;
+    const isShown = element && (element.isConnected || "host" in element.getRootNode());
+    if (isShown) this.#drawIn(element);
+  }
+
+  /** @param {HTMLElement} element */
+  #drawIn(element) {
+    render(element, isPrinting && this.paper?.() || this.content(this.width, this.height));
   }
 
   /**

@@ -10,7 +10,9 @@ import { MARGIN, columnOf, leftOf, take } from "./lanes-layout.js";
 /** @import { Child, VNode } from "../dom.js" */
 /** @import { Player } from "./player.js" */
 
-/** @typedef {Pick<Player, "t" | "playhead" | "stage" | "tracks" | "limits" | "selected">} Scene */
+/**
+ * @typedef {Pick<Player, "t" | "playhead" | "picture" | "tracks" | "limits" | "selected">} Scene
+ */
 /**
  * What a page's picture inherits, and a file must state.
  * @typedef {object} Theme
@@ -73,11 +75,11 @@ export const fileOf = (theme, { width, height, title, lines }, content) => seria
  * @param {Theme} theme
  * @param {number} [shownWidth] of the stage in the page
  */
-export function stageFile({ t, stage, playhead, selected }, theme, shownWidth = 0) {
+export function stageFile({ t, picture, playhead, selected }, theme, shownWidth = 0) {
   const { recording, time, keyEvent, told } = playhead;
   const width = Math.max(WIDTH, shownWidth);
-  const height = Math.ceil(stage.height(width));
-  const [svg] = /** @type {VNode[]} */ (stage.view(
+  const height = Math.ceil(picture.height(width));
+  const [svg] = /** @type {VNode[]} */ (picture.view(
     { width, height, time, keyEvent, selected, isCalm: true, isFile: true }).children);
   return fileOf(theme, { width, height, title: told?.event.text ?? t("player.start"),
     lines: describe(t, recording.stateAt(Math.ceil(time))) },

@@ -32,9 +32,12 @@ function withThemeOf(parent, write) {
   return file;
 }
 
-/** @param {Player} player */
-export function toolsView(player) {
-  const { t, recording, tools } = player;
+/**
+ * @param {Player} player
+ * @param {{ isStateShown: boolean }} tools what they remember between two drawings
+ */
+export function toolsView(player, tools) {
+  const { t, recording } = player;
   const { isStateShown } = tools;
   const disabled = recording === null;
   const toggleState = () => {
@@ -43,7 +46,7 @@ export function toolsView(player) {
   };
   return [
     h("div", { class: "row" },
-      tools.offersSpeed && select(t("player.speed"), String(getSpeed()),
+      !player.pacer.hasOwnSpeed && select(t("player.speed"), String(getSpeed()),
         SPEEDS.map((speed) => [String(speed), `${speed}×`]),
         (speed) => setSpeed(Number(speed))),
       downloadButton(player, t("player.stage-file"), "stage", stageFile),

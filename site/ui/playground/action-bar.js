@@ -8,9 +8,10 @@ import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
 import { menuOf } from "./menus.js";
+import { hasStage } from "./shows.js";
 
 /** @import { Child } from "../dom.js" */
-/** @import { Playground } from "./playground.js" */
+/** @import { Uses } from "./types.js" */
 
 /** How many tools a narrow bar and a wide one show without folding, and a wide one if it folds. */
 const ROOM = { narrow: 3, wide: 6, folded: 3 };
@@ -27,11 +28,13 @@ export const tool = (iconName, label, action, props) =>
   button([icon(iconName, 18), h("span", null, label)], action, { class: "tool", ...props });
 
 export class ActionBar {
-  /** @param {Playground} playground */
-  constructor(playground) {
-    this.playground = playground;
-    this.actions = playground.actions;
-    this.t = playground.t;
+  #parts;
+
+  /** @param {Uses<"t" | "context" | "source" | "session" | "actions" | "cluster">} parts */
+  constructor(parts) {
+    this.#parts = parts;
+    this.actions = parts.actions;
+    this.t = parts.t;
     this.fields = initialFields();
     this.hasChosenBroker = false;
     this.isOpen = false;
@@ -52,15 +55,15 @@ export class ActionBar {
    * @private
    */
   get buttons() {
-    const { playground } = this;
+    const { source, cluster } = this.#parts;
     const featured = this.actions.featured.filter((name) => this.has(name));
     // Until the engine has said, a lesson with the cluster view may well be in Kafka mode.
-    const mayBeKafka = this.state ? this.state.isKafka : Boolean(playground.cluster);
-    return [...new Set([...featured, ...playground.controls])].filter((name) =>
-      controlOf(name).kind === "button" && name !== "send" && !playground.cluster?.draws(name)
+    const mayBeKafka = this.state ? this.state.isKafka : Boolean(cluster());
+    return [...new Set([...featured, ...source.controls])].filter((name) =>
+      controlOf(name).kind === "button" && name !== "send" && !cluster()?.draws(name)
       && !(this.state?.isKafka === false && controlOf(name).isKafkaOnly)
-      && !(mayBeKafka && givesWayToSettings(name, playground.source?.menus ?? []))
-      && !(playground.layout.hasStage && controlOf(name).isOnStage));
+      && !(mayBeKafka && givesWayToSettings(name, source.menus))
+      && !(hasStage(source) && controlOf(name).isOnStage));
   }
 
   /**
@@ -68,7 +71,7 @@ export class ActionBar {
    * @private
    */
   get mayFold() {
-    return !this.playground.source?.goal;
+    return !this.#parts.source.goal;
   }
 
   /**
@@ -78,7 +81,7 @@ export class ActionBar {
   get underHeading() {
     const belongs = (/** @type {string} */ name) => controlOf(name).isUnderTransactions;
     const isLong = this.buttons.filter((name) => !belongs(name)).length > ROOM.wide;
-    return isLong && this.mayFold ? this.playground.controls.filter(belongs) : [];
+    return isLong && this.mayFold ? this.#parts.source.controls.filter(belongs) : [];
   }
 
   /**
@@ -86,8 +89,8 @@ export class ActionBar {
    * @param {{ isFilled?: boolean, extra?: Child }} [options] isFilled: Send is the filled button
    */
   view({ isFilled = true, extra } = {}) {
-    const { t, playground, fields, underHeading } = this;
-    const { hasStage } = playground.layout;
+    const { t, fields, underHeading } = this;
+    const { context, source, cluster } = this.#parts;
     // With followers, what was sent waits for Replicate, so that is never folded away.
     const needsReplicate = this.has("send") && this.has("replicate")
       && (this.state?.brokers.length ?? 0) > 1;
@@ -96,8 +99,8 @@ export class ActionBar {
     // On the stage, a running broker has Unplug in place of Restart. An author's lesson may need
     // both; the course's short bars do not.
     const isLong = names.length + Number(needsReplicate) > ROOM.wide;
-    if (hasStage && (isLong || !playground.context.course) && this.has("crash")
-      && this.has("restart") && !playground.cluster?.draws("restart")) names.push("restart");
+    if (hasStage(source) && (isLong || !context.course) && this.has("crash")
+      && this.has("restart") && !cluster()?.draws("restart")) names.push("restart");
     if (!this.hasChosenBroker) fields.broker = this.defaultBroker(names);
     const tools = names.map((name) => {
       const menu = this.chooser(name);
@@ -114,10 +117,10 @@ export class ActionBar {
         (value) => this.set("acks", value)),
       this.has("send") && h("span", { class: "action send" },
         button(t("play.send"), () => this.press("send"), { "class": isFilled && "primary",
-          "aria-disabled": Boolean(playground.source?.commands) && !this.isReady("send") }),
+          "aria-disabled": Boolean(source.commands) && !this.isReady("send") }),
         needsReplicate && button(t("play.replicate"), () => this.press("replicate"),
           { "aria-disabled": !this.isReady("replicate") })),
-      playground.cluster?.settingsView()?.opener,
+      cluster()?.settingsView()?.opener,
     ].filter(Boolean);
     if (first.length + tools.length === 0 && !extra) return null;
 
@@ -155,7 +158,7 @@ export class ActionBar {
    */
   action(name, menu) {
     const { icon: iconName, fields: before } = controlOf(name);
-    const isClean = this.playground.layout.hasStage && name === "restart";
+    const isClean = hasStage(this.#parts.source) && name === "restart";
     return h("span", { class: "action" }, menu, before.map((field) => this.field(field)),
       tool(iconName, this.t(isClean ? "play.restart-cleanly" : `play.${name}`),
         () => this.press(name), { "aria-disabled": !this.isReady(name) }));
@@ -171,7 +174,7 @@ export class ActionBar {
   disclosure(label, kind, isExpanded, change) {
     return button([h("span", null, label), icon("down", 18)], () => {
       Object.assign(this, change);
-      this.playground.context.update();
+      this.#parts.context.update();
     }, { "class": `tool ${kind}`, "aria-expanded": isExpanded });
   }
 
@@ -199,7 +202,7 @@ export class ActionBar {
     const { underHeading } = this;
     const names = controlNames()
       .filter((name) => isSwitch(name) && this.has(name) && !underHeading.includes(name));
-    const settings = this.playground.cluster?.settingsView()?.panel;
+    const settings = this.#parts.cluster()?.settingsView()?.panel;
     if (names.length === 0 && !settings) return null;
     return h("div", { "class": "switches", "data-unknown": !this.described?.on },
       names.map((name) => this.switchFor(name)), settings);
@@ -210,11 +213,11 @@ export class ActionBar {
    * @param {string} name
    */
   switchFor(name) {
-    const { presses } = this.playground;
-    const last = presses.pending.findLast((each) => each.edit === "switch" && each.name === name);
+    const { session } = this.#parts;
+    const last = session.presses.findLast((each) => each.edit === "switch" && each.name === name);
     const isOn = last?.edit === "switch" ? last.on : this.described?.on.includes(name) ?? false;
     return toggle(this.t(`play.${name}`), isOn,
-      (checked) => presses.add({ edit: "switch", name, on: checked }));
+      (checked) => session.press({ edit: "switch", name, on: checked }));
   }
 
   /**
@@ -223,7 +226,7 @@ export class ActionBar {
    * @private
    */
   get described() {
-    const { answer, shown, script } = this.playground;
+    const { answer, shown, script } = this.#parts.session;
     const { presets, positions } = __KLOG_CONTENT__;
     const isScript = (/** @type {string} */ name) => (presets[name]?.script ?? "") === script;
     return (answer ?? shown)?.controls ?? positions[Object.keys(presets).find(isScript) ?? ""];
@@ -259,8 +262,8 @@ export class ActionBar {
    * @param {string} name
    */
   press(name) {
-    const { playground, fields } = this;
-    playground.presses.add({ ...fields, edit: "button", name,
+    const { fields } = this;
+    this.#parts.session.press({ ...fields, edit: "button", name,
       ...this.state?.isKafka && { acks: "" }, // there it is a setting of the producer
       broker: this.has("broker") ? fields.broker : "", key: this.has("key") ? fields.key : "" });
     if (name === "add-member") fields.member = ""; // the menu follows the new one
@@ -275,7 +278,7 @@ export class ActionBar {
   set(name, value) {
     this.fields[name] = value;
     if (name === "broker") this.hasChosenBroker = true;
-    this.playground.context.update();
+    this.#parts.context.update();
   }
 
   /**
@@ -320,13 +323,13 @@ export class ActionBar {
 
   /** @private */
   recordsField() {
-    const { t, playground } = this;
-    const last = playground.presses.pending.findLast(({ edit }) => edit === "records");
+    const { t, session } = this.#parts;
+    const last = session.presses.findLast(({ edit }) => edit === "records");
     const value = last?.edit === "records" ? last.records : this.described?.records ?? "";
     return h("label", { class: "field records" }, t("play.field.records"),
       h("input", { ...TEXT, spellcheck: "false", value,
-        onfocus: () => void (this.described || playground.replay()), // which fills the field in
+        onfocus: () => void (this.described || session.replay()), // which fills the field in
         oninput: (/** @type {any} */ { target }) =>
-          playground.presses.add({ edit: "records", records: target.value }) }));
+          session.press({ edit: "records", records: target.value }) }));
   }
 }

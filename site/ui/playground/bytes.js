@@ -5,15 +5,17 @@ import { h } from "../dom.js";
 import { card } from "../frame.js";
 import { Lazy } from "../lazy.js";
 
-/** @import { Playground } from "./playground.js" */
+/** @import { BatchReader } from "./batch-reader.js" */
+/** @import { Uses } from "./types.js" */
 
 const lazyBatchView = new Lazy(() => import("../batch-view.js"));
 
 /**
- * @param {Playground} playground
+ * @param {Uses<"t" | "context">} parts
+ * @param {BatchReader["newest"]} newest
  * @param {boolean} isFixed it keeps one height and scrolls, because Run stands below it
  */
-export const newestView = ({ t, context, batches: { newest: [bytes, previous] } }, isFixed) =>
+export const newestView = ({ t, context }, [bytes, previous], isFixed) =>
   (bytes || isFixed)
   && h("div", { part: "batch", class: isFixed ? "newest fixed" : "newest", role: "group",
     "aria-label": t("play.newest"), tabindex: isFixed && 0 },
@@ -21,24 +23,31 @@ export const newestView = ({ t, context, batches: { newest: [bytes, previous] } 
     : h("p", { class: "note" }, t("play.no-batch")));
 
 export class SelectedBytes {
-  /** @param {Playground} playground */
-  constructor(playground) {
-    this.playground = playground;
-    /** @type {number | null} the position of the selected byte */
-    this.byte = null;
+  #parts;
+  #batches;
+  /** @type {number | null} the position of the selected byte */
+  #byte = null;
+
+  /**
+   * @param {Uses<"t" | "context" | "player">} parts
+   * @param {BatchReader} batches
+   */
+  constructor(parts, batches) {
+    this.#parts = parts;
+    this.#batches = batches;
   }
 
   view() {
-    const { playground } = this;
-    const { t, bytes, player, context } = playground;
+    const { t, player, context } = this.#parts;
+    const bytes = this.#batches.selected;
     if (!bytes) {
       return h("p", { class: "note select-record" }, !player.selected ? t("play.select-batch")
-        : !playground.batches.controller.isBusy && t("play.no-bytes"));
+        : !this.#batches.isBusy && t("play.no-bytes"));
     }
-    const pos = this.byte !== null && this.byte >= bytes.pos
-      && this.byte < bytes.pos + bytes.hex.length / 2 ? this.byte : null;
+    const pos = this.#byte !== null && this.#byte >= bytes.pos
+      && this.#byte < bytes.pos + bytes.hex.length / 2 ? this.#byte : null;
     const set = (/** @type {number} */ byte) => {
-      this.byte = byte;
+      this.#byte = byte;
       context.update();
     };
     // These buttons disappear with the card, so they hand the focus to the scrubber.
@@ -47,7 +56,7 @@ export class SelectedBytes {
       /** @type {HTMLElement | null | undefined} */ (
         context.host.shadowRoot?.querySelector(".transport input"))?.focus();
     };
-    const flip = leave(() => pos !== null && playground.flip(pos));
+    const flip = leave(() => pos !== null && this.#batches.flip(pos));
     const { recording, selected, time } = player;
     const [, copy] = [...recording?.stateAt(Math.ceil(time)).copies ?? []].find(([id, each]) =>
       selected?.copy ? id === selected.copy : each.record === selected?.record) ?? [];

@@ -5,24 +5,27 @@ import { CODE, Disclosure, button, statusLine, stopButton } from "../controls.js
 import { h } from "../dom.js";
 import { download } from "../export.js";
 
-/** @import { Playground } from "./playground.js" */
+/** @import { Uses } from "./types.js" */
 
 export class Downloads {
-  /** @param {Playground} playground */
-  constructor(playground) {
-    this.playground = playground;
-    this.panel = new Disclosure(playground.context.update);
-    this.exporter = playground.context.addController();
+  #parts;
+
+  /** @param {Uses<"t" | "context" | "session">} parts */
+  constructor(parts) {
+    this.#parts = parts;
+    this.panel = new Disclosure(parts.context.update);
+    this.exporter = parts.context.addController();
     /** @type {{ script: string, list: Awaited<ReturnType<typeof callFiles>> } | null} */
     this.files = null;
   }
 
   view() {
-    return this.panel.render(this.playground.t("play.download"), () => this.content());
+    return this.panel.render(this.#parts.t("play.download"), () => this.content());
   }
 
   content() {
-    const { exporter, playground: { t, script, context } } = this;
+    const { exporter } = this;
+    const { t, context, session: { script } } = this.#parts;
     const list = this.files?.script === script ? this.files.list : null;
     const prepare = () => exporter.run(async (call) => {
       this.files = { script, list: await callFiles(context.engine, script, call) };

@@ -2,7 +2,7 @@
 
 import { h } from "../dom.js";
 
-/** @import { Playground } from "./playground.js" */
+/** @import { Uses } from "./types.js" */
 
 /**
  * Returns the name of the example that a script is, or "".
@@ -22,23 +22,23 @@ const FEATURED = {
 };
 
 /**
- * @param {Playground} playground
+ * @param {Uses<"session" | "actions">} parts
  * @param {string} name
  */
-export function openExample(playground, name) {
+export function openExample({ session, actions }, name) {
   const script = __KLOG_CONTENT__.examples[name];
   if (!script) return;
   const subject = __KLOG_CONTENT__.subjects.find(({ examples }) => examples.includes(name));
-  playground.actions.featured = FEATURED[subject?.name ?? ""] ?? [];
-  playground.edit(script, { from: 0 });
+  actions.feature(FEATURED[subject?.name ?? ""] ?? []);
+  void session.edit(script, { from: 0 });
 }
 
-/** @param {Playground} playground */
-export function examplesMenu(playground) {
-  const { t, script } = playground;
+/** @param {Uses<"t" | "session" | "actions">} parts */
+export function examplesMenu(parts) {
+  const { t, session: { script } } = parts;
   return h("label", { class: "field examples-menu" }, t("play.example"),
     h("select", { value: exampleOf(script),
-      onchange: (/** @type {any} */ event) => openExample(playground, event.target.value) },
+      onchange: (/** @type {any} */ event) => openExample(parts, event.target.value) },
     h("option", { value: "" }, t("play.choose")),
     __KLOG_CONTENT__.subjects.map(({ name, examples }) =>
       h("optgroup", { label: t(`example.subject.${name}`) },
@@ -47,9 +47,10 @@ export function examplesMenu(playground) {
 
 /**
  * Says that Kafka has confirmed the script, if it is such an example.
- * @param {Pick<Playground, "t" | "script">} playground
+ * @param {import("../types.js").Translate} t
+ * @param {string} script
  */
-export function confirmation({ t, script }) {
+export function confirmation(t, script) {
   const mark = __KLOG_CONTENT__.confirmed[exampleOf(script)];
   return mark && h("p", { class: "note confirmed" },
     mark.sentences.map((key) => t(`confirmed.${key}`, { ...mark })).join(" "));

@@ -7,84 +7,100 @@ import { headlineAfter } from "../player/key-event.js";
 import { PACES, readingMs } from "../player/pacing.js";
 import { getSpeed } from "../player/speed.js";
 
-/** @import { GoalCheck, PlaygroundAnswer } from "../../runtime/internal.js" */
-/** @import { Playground } from "./playground.js" */
+/** @import { GoalCheck as CheckRun } from "../../runtime/internal.js" */
+/** @import { LoadOptions, Player } from "../player/player.js" */
+/** @import { Recording } from "../player/recording.js" */
+/** @import { ScriptSession } from "../session/session.js" */
 
-export class Check {
-  /** @param {Playground} playground */
-  constructor(playground) {
-    this.playground = playground;
-    /** @type {GoalCheck | null} of the last run */
-    this.offered = null;
-    /** @type {GoalCheck | null} the one in the player */
-    this.shown = null;
-    /** @private the last run met the goal */
-    this.held = false;
-    /** @private it plays once the player has reached the end of the script */
-    this.isDue = false;
-    /** @private */
-    this.timer = 0;
+export class GoalCheck {
+  #player;
+  #loadOptions;
+  /** @type {CheckRun | null} of the last run */
+  #offered = null;
+  /** @type {{ check: CheckRun, replaced: Recording } | null} */
+  #playing = null;
+  #wasGoalMet = false;
+  /** It plays once the player has reached the end of the script. */
+  #isDue = false;
+  #timer = 0;
+
+  /**
+   * @param {Player} player
+   * @param {() => LoadOptions} loadOptions
+   */
+  constructor(player, loadOptions) {
+    this.#player = player;
+    this.#loadOptions = loadOptions;
+  }
+
+  /** The check that is in the player. */
+  get shown() {
+    return this.#playing?.check ?? null;
   }
 
   /**
-   * Takes a run that the player has just been given.
-   * @param {PlaygroundAnswer} answer
+   * Takes the run that the player has just been given.
+   * @type {(session: Pick<ScriptSession, "answer" | "isGuided">, isSolution: boolean) => void}
    */
-  offer({ goal }) {
-    const { isGuided, layout, exercise: { isPlayingSolution } } = this.playground;
-    const { check = null, holds = false } = (!isGuided || isPlayingSolution) && goal || {};
-    this.offered = layout.hasStage ? check : null;
-    this.isDue = holds && (!this.held || isPlayingSolution);
-    this.held = holds;
+  offer({ answer, isGuided }, isSolution) {
+    const { check = null, holds = false } = (!isGuided || isSolution) && answer?.goal || {};
+    this.#offered = check;
+    this.#isDue = holds && (!this.#wasGoalMet || isSolution);
+    this.#wasGoalMet = holds;
     this.follow();
   }
 
   /** Follows the player. A reader who rewinds it or selects a record is not interrupted. */
   follow() {
-    const { player } = this.playground;
-    window.clearTimeout(this.timer);
-    if (!this.isDue || player.isPlaying) return;
-    this.isDue = player.isAtEnd && !player.selected;
+    const player = this.#player;
+    window.clearTimeout(this.#timer);
+    if (!this.#isDue || player.isPlaying) return;
+    this.#isDue = player.isAtEnd && !player.selected;
     const { told, recording: { story } } = player.playhead;
     const pauseMs = readingMs(told?.event.text ?? headlineAfter(story, Infinity)) / getSpeed();
-    if (this.isDue) this.timer = window.setTimeout(() => this.play(), pauseMs);
+    if (this.#isDue) this.#timer = window.setTimeout(() => this.play(), pauseMs);
   }
 
   play() {
-    const { playground, offered } = this;
-    const { player } = playground;
-    if (!offered) return;
-    this.isDue = false;
-    this.shown = offered;
-    playground.stage(offered);
-    if (player.isTimed) return player.play(offered.first);
-    player.seek(offered.first);
+    const player = this.#player;
+    const check = this.#offered;
+    if (!check) return;
+    this.#isDue = false;
+    this.#playing = { check, replaced: this.#playing?.replaced ?? player.playhead.recording };
+    this.#load(check);
+    if (player.isTimed) return player.play(check.first);
+    player.seek(check.first);
     player.playTo(player.playhead.beats.length, PACES.press); // it rests on how the check ends
   }
 
   /** Returns the player to the end of the reader's script. */
   close() {
-    const { playground } = this;
-    this.isDue = false;
-    window.clearTimeout(this.timer);
-    if (!this.shown || !playground.shown) return;
-    this.shown = null;
-    playground.stage(playground.shown);
-    playground.player.seek(Infinity);
+    const playing = this.#playing;
+    this.#isDue = false;
+    window.clearTimeout(this.#timer);
+    if (!playing) return;
+    this.#playing = null;
+    this.#load(playing.replaced);
+    this.#player.seek(Infinity);
   }
 
   labelView() {
-    const { t, source } = this.playground;
-    return Boolean(source?.goal) && h("div", { "class": "check-label", "aria-live": "polite" },
-      this.shown && h("b", null, t("play.check")));
+    return h("div", { "class": "check-label", "aria-live": "polite" },
+      this.shown && h("b", null, this.#player.t("play.check")));
   }
 
-  buttonView() {
-    const { playground, offered, shown } = this;
-    if (shown) return button(playground.t("play.close-check"), () => this.close());
-    return offered && button(playground.t("play.play-check"), () => {
+  /** @param {() => void} onPlay */
+  buttonView(onPlay) {
+    const { t } = this.#player;
+    if (this.shown) return button(t("play.close-check"), () => this.close());
+    return this.#offered && button(t("play.play-check"), () => {
       this.play();
-      playground.exercise.showStage();
+      onPlay();
     });
+  }
+
+  /** @param {CheckRun | Recording} run */
+  #load({ story, steps }) {
+    if (story) this.#player.load(story, { ...this.#loadOptions(), steps });
   }
 }

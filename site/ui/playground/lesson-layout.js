@@ -1,74 +1,62 @@
 // Arranges a playground as a lesson: one large picture, its sentence, and the golden output.
 
-import { differenceView } from "../difference.js";
 import { frame } from "../frame.js";
 import { longestCaption } from "../guide/captions.js";
-import { LessonPlayer } from "../lesson-frame.js";
-import { newestView } from "./bytes.js";
-import { confirmation, examplesMenu } from "./examples.js";
+import { LessonFrame } from "../lesson-frame.js";
 
-/** @import { Child } from "../dom.js" */
-/** @import { Source } from "../source/source.js" */
-/** @import { Layout } from "./layout.js" */
+/** @import { Panels } from "./panels.js" */
 
 export class LessonLayout {
-  /** @param {Layout} layout supplies the parts */
-  constructor(layout) {
-    this.layout = layout;
-    this.player = new LessonPlayer(layout.t, layout.playground.context);
+  #panels;
+  /** @type {LessonFrame | null} */
+  #frame = null;
+
+  /** @param {Panels} panels */
+  constructor(panels) {
+    this.#panels = panels;
   }
 
-  /**
-   * @param {Source} source
-   * @param {Child} alert
-   * @param {Child[]} sweeps
-   */
-  render(source, alert, sweeps) {
-    const { layout } = this;
-    const { t, playground, hasGuide } = layout;
-    const { authorGuide, exercise, check, difference } = playground;
+  render() {
+    const panels = this.#panels;
+    const { hasGuide, parts: { source, exercise, check } } = panels;
     const isExercise = source.goal !== "";
-    const isGolden = playground.shows("expected");
-    const hasBatch = playground.shows("batch");
+    const isGolden = panels.shows("expected");
+    const isVerdictNear = hasGuide || isExercise;
     // Beside steps, the free controls are with the script. Otherwise they are the way to play.
     const hidesControls = hasGuide && !isExercise;
-    const { scene, transport } = this.playerView(source, hidesControls);
-    const verdict = layout.verdict(isGolden ? t("play.ready") : "");
-    const bytes = playground.shows("bytes") && layout.bytes.view();
-    const state = ["lesson", hidesControls && "guided", authorGuide && "with-steps",
-      hasBatch && "with-batch", sweeps.some(Boolean) && "with-sweep", check.shown && "checking"];
+    const { scene, transport } = this.#playerView(hidesControls);
+    const steps = panels.steps();
+    const sweeps = panels.sweeps();
+    const state = ["lesson", hidesControls && "guided", steps && "with-steps",
+      panels.shows("batch") && "with-batch", sweeps.some(Boolean) && "with-sweep",
+      check.shown && "checking"];
     return frame({
       state: state.filter(Boolean).join(" "),
-      isBesideSteps: hasGuide && !authorGuide,
-      head: [exercise.taskView(source), exercise.paperView(source)],
-      player: [layout.has("examples") && examplesMenu(playground),
-        !hidesControls && layout.controls(), check.labelView(), scene, layout.standIn.view(source),
-        isGolden ? layout.failure() : (hasGuide || isExercise) && verdict],
+      isBesideSteps: hasGuide && !steps,
+      head: [panels.task(), panels.printedScript()],
+      player: [panels.examples(), !hidesControls && panels.controls(), panels.checkLabel(), scene,
+        panels.printStandIn(), panels.saveWarning(),
+        isGolden ? panels.failure() : isVerdictNear && panels.verdict()],
       // Flipping a byte may be an exercise's solution.
-      lanes: [transport, authorGuide?.view(t), layout.evidence(), isExercise && bytes,
-        exercise.helpView(source)],
-      details: [alert, layout.has("examples") && confirmation(playground),
-        !isGolden && [!hasGuide && !isExercise && verdict,
-          difference && differenceView(t, difference)],
-        isGolden && layout.transcript.expectedView(source.expected, verdict),
-        hasBatch && newestView(playground, isGolden),
-        exercise.goalView(source), !isExercise && bytes, sweeps, layout.paper()],
+      lanes: [transport, steps, panels.evidence(), isExercise && panels.bytes(),
+        exercise.helpView()],
+      details: [panels.alert(), panels.confirmation(),
+        !isGolden && [!isVerdictNear && panels.verdict(), panels.difference()],
+        panels.golden(), panels.newestBatch(isGolden), exercise.goalView(),
+        !isExercise && panels.bytes(), sweeps, panels.printedTranscript()],
     });
   }
 
-  /**
-   * @private
-   * @param {Source} source
-   * @param {boolean} hidesControls
-   */
-  playerView(source, hidesControls) {
-    const { layout } = this;
-    const { playground, hasScript } = layout;
-    const controls = () => hidesControls && layout.controls();
-    playground.player.longestCaption = longestCaption(playground);
-    return this.player.view(playground.player, layout.playerOptions(), {
-      script: hasScript && (() => [controls(), layout.script()]),
-      tools: () => [!hasScript && controls(), layout.extras(source)],
+  /** @param {boolean} hidesControls */
+  #playerView(hidesControls) {
+    const panels = this.#panels;
+    const { hasScript, parts: { t, context, player, guide } } = panels;
+    const controls = () => hidesControls && panels.controls();
+    const options = { ...panels.playerOptions(), longestCaption: longestCaption(t, guide) };
+    this.#frame ??= new LessonFrame(t, context);
+    return this.#frame.view(player, options, {
+      script: hasScript && (() => [controls(), panels.script()]),
+      tools: () => [!hasScript && controls(), panels.extras()],
     });
   }
 }

@@ -1,30 +1,41 @@
 // The playground page's two modes. Each keeps its last script, so that switching loses nothing.
 
-import { SavedScript } from "../share-link.js";
+import { isRejected } from "../session/runs.js";
 import { exampleOf } from "./examples.js";
 
-/** @import { Playground } from "./playground.js" */
+/** @import { SavedScript } from "../saved/script.js" */
+/** @import { ScriptSession } from "../session/session.js" */
 /** @typedef {"kafka" | "steps"} Mode */
 
 export class Modes {
-  /** @param {Playground} playground whose author's script is in Kafka mode */
-  constructor(playground) {
-    const { saved, source, script } = playground;
-    this.playground = playground;
-    /** @private */
-    this.starts = { kafka: source?.script ?? "", steps: "" };
-    const storeOf = (/** @type {Mode} */ mode) => new SavedScript(`${saved?.key} ${mode}`, "1", "");
-    /** @private */
-    this.stores = { kafka: storeOf("kafka"), steps: storeOf("steps") };
-    const { kafka, steps } = this.stores;
-    // Earlier releases saved one script, and had only step mode.
-    if (kafka.load() === null && steps.load() === null) steps.save(saved?.load() ?? null);
-    /** @private */
-    this.scripts = { kafka: kafka.load() ?? this.starts.kafka, steps: steps.load() ?? "" };
-    const isKnownKafka = script === this.scripts.kafka
-      || __KLOG_CONTENT__.kafkaMode.includes(exampleOf(script));
-    /** @type {Mode} a guess, until the engine has run the script */
-    this.current = isKnownKafka ? "kafka" : "steps";
+  #session;
+  #saved;
+  #starts;
+  #stores;
+  #scripts;
+  /** @type {Mode | null} */
+  #current = null;
+
+  /**
+   * @param {ScriptSession} session
+   * @param {SavedScript} saved the session's store
+   * @param {string} start the page's own script, which is in Kafka mode
+   */
+  constructor(session, saved, start) {
+    const [kafka, steps] = [saved.forMode("kafka"), saved.forMode("steps")];
+    // Up to format version 3 there was one script, and only step mode.
+    if (kafka.text === null && steps.text === null) steps.save(saved.text);
+    this.#session = session;
+    this.#saved = saved;
+    this.#starts = { kafka: start, steps: "" };
+    this.#stores = { kafka, steps };
+    this.#scripts = { kafka: kafka.text ?? start, steps: steps.text ?? "" };
+  }
+
+  /** It is a guess until the engine has run the script. */
+  get current() {
+    this.#current ??= this.#guess();
+    return this.#current;
   }
 
   /** @returns {Mode} */
@@ -34,29 +45,40 @@ export class Modes {
 
   /** The script that Reset returns to. */
   get start() {
-    return this.starts[this.current];
+    return this.#starts[this.current];
   }
 
-  /** Takes the mode of the script, if the engine has accepted it. */
-  follow() {
-    const { shown, script, player } = this.playground;
-    if (shown?.script !== script || shown.exit === 2) return;
-    this.current = player.isTimed ? "kafka" : "steps";
-    this.keep();
+  /**
+   * Takes the mode of the script, if the engine has accepted it.
+   * @param {boolean} isKafka of the shown run
+   */
+  follow(isKafka) {
+    const { shown, script } = this.#session;
+    if (shown?.script !== script || isRejected(shown)) return;
+    this.#current = isKafka ? "kafka" : "steps";
+    if (script !== this.#scripts[this.#current]) this.#keep();
   }
 
   toggle() {
-    this.keep(); // also a script with a typo
-    this.current = this.other;
-    this.playground.edit(this.scripts[this.current]);
+    this.#keep(); // also a script with a typo, or one that another tab has replaced
+    this.#current = this.other;
+    void this.#session.edit(this.#scripts[this.#current]);
   }
 
-  /** @private */
-  keep() {
-    const { current, playground: { script, saved } } = this;
-    if (script === this.scripts[current]) return;
-    this.scripts[current] = script;
+  /** @returns {Mode} */
+  #guess() {
+    const { script } = this.#session;
+    const isKafkaExample = __KLOG_CONTENT__.kafkaMode.includes(exampleOf(script));
+    return isKafkaExample || script === this.#scripts.kafka ? "kafka" : "steps";
+  }
+
+  #keep() {
+    const { script } = this.#session;
+    const store = this.#stores[this.current];
+    this.#scripts[this.current] = script;
     // A link's script is not saved until the reader changes it.
-    if (script === (saved?.load() ?? this.starts.kafka)) this.stores[current].save(script);
+    const isReaders = script === (this.#saved.text ?? this.#starts.kafka);
+    const isUntouched = script === this.start && store.text === null;
+    if (isReaders && !isUntouched) store.save(script);
   }
 }

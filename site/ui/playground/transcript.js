@@ -3,13 +3,15 @@
 import { Disclosure, button, scroller } from "../controls.js";
 import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
-import { card, hasLessonLayout } from "../frame.js";
+import { card } from "../frame.js";
+import { chooseLayout } from "../layouts.js";
 import { icon } from "../stage/marks.js";
 import { confirmation, exampleOf } from "./examples.js";
+import { stepsRun } from "./shows.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
-/** @import { Playground } from "./playground.js" */
+/** @import { Uses } from "./types.js" */
 
 /** The printed text shows only the end of a long run. */
 const MAX_PRINTED = 50_000;
@@ -51,14 +53,16 @@ const follow = (marker) => requestAnimationFrame(() => {
 });
 
 export class Transcript {
-  /** @param {Playground} playground */
-  constructor(playground) {
-    this.playground = playground;
+  #parts;
+
+  /** @param {Uses<"t" | "context" | "source" | "session" | "player" | "guide">} parts */
+  constructor(parts) {
+    this.#parts = parts;
     /** in a lesson, the reader has asked for all of it */
     this.isWhole = false;
     /** the reader has pressed the badge of Kafka's confirmation */
     this.explainsMark = false;
-    this.printedPanel = new Disclosure(playground.context.update);
+    this.printedPanel = new Disclosure(parts.context.update);
     /** @type {{ text: string, count: number, steps: { text: string, lines: Child }[] } | null} */
     this.parsed = null;
   }
@@ -69,35 +73,32 @@ export class Transcript {
     const count = text.match(/^./gm)?.length ?? 0;
     const steps = count > MAX_MARKED_LINES ? [] : text.split(/\n(?=> )/);
     return { text, count,
-      steps: steps.map((each) => ({ text: each, lines: linesView(this.playground.t, each) })) };
+      steps: steps.map((each) => ({ text: each, lines: linesView(this.#parts.t, each) })) };
   }
 
   /** Runs the script that has an expected transcript. In a guide that is never the reader's. */
   run() {
-    const { playground } = this;
-    const { source, script, opening } = playground;
-    const range = { from: opening ?? 0, isFast: true };
-    if (source && opening !== null && script !== source.script) {
-      void playground.show(source.script, range);
-    } else void playground.replay(range);
+    const { source, session, guide } = this.#parts;
+    const range = { from: guide?.opening ?? 0, isFast: true };
+    if (guide && session.isChanged) session.showGuided(source.script, range);
+    else void session.replay(range);
   }
 
-  /**
-   * @param {Uint8Array | null} expected
-   * @param {Child} verdict
-   */
-  expectedView(expected, verdict) {
-    const { t, context, difference, source, opening, isGuided, script, player } = this.playground;
-    const hasLeft = opening !== null && !isGuided && script !== source?.script;
+  /** @param {Child} verdict */
+  expectedView(verdict) {
+    const { t, context, source, session, player, guide } = this.#parts;
+    const { expected } = source;
+    const difference = session.verdict?.difference;
+    const hasLeft = guide && !session.isGuided && session.isChanged;
     const { text, count, steps } = this.parsed ??= this.parse(expected ?? new Uint8Array());
     const departure = difference ? -1
       : player.recording?.steps.findIndex((step, i) => steps[i]?.text !== step.text) ?? -1;
-    const isLesson = hasLessonLayout(context.host);
+    const { isSimplified } = chooseLayout(context.host); // also without a stage
     // Beside a lesson's steps, only what has been played shows, whichever script that is.
-    const isCut = opening !== null && isLesson && !this.isWhole;
+    const isCut = guide && isSimplified && !this.isWhole;
     const isOther = isCut && departure >= 0 && departure < steps.length;
-    const example = exampleOf(source?.script ?? "");
-    const title = isLesson ? t("lesson.golden")
+    const example = exampleOf(source.script);
+    const title = isSimplified ? t("lesson.golden")
       : example ? t("play.transcript-of", { title: t(`example.${example.replace(/^shop-/, "")}`) })
         : t("play.expected");
     const mark = !isOther && __KLOG_CONTENT__.confirmed[example];
@@ -105,7 +106,7 @@ export class Transcript {
       this[name] = !this[name];
       context.update();
     };
-    const classes = ["card transcript", isLesson && "golden", this.isWhole && "is-whole",
+    const classes = ["card transcript", isSimplified && "golden", this.isWhole && "is-whole",
       isCut && "is-cut"];
     return card({
       props: { class: classes.filter(Boolean).join(" ") },
@@ -119,10 +120,10 @@ export class Transcript {
         button(t("play.all-lines", { count }), toggle("isWhole"),
           { class: "tool whole", "aria-pressed": this.isWhole }),
         button([icon("play", 18), t("run.run")], () => this.run(),
-          { part: "run", class: opening === null && "primary" }),
+          { part: "run", class: !guide && "primary" }),
       ],
     }, mark && h("div", { class: !this.explainsMark && "paper" },
-      confirmation({ t, script: source?.script ?? "" })),
+      confirmation(t, source.script)),
     difference && differenceView(t, difference),
     hasLeft && h("p", { class: "note" }, t("play.run-restores")),
     h("div", { part: "output", class: "lines", role: "group", tabindex: 0,
@@ -135,7 +136,7 @@ export class Transcript {
    * follows. A table has no events, so the playhead never stands on it.
    */
   currentStep() {
-    const { recording, step, stepsDone, isPlaying, playhead } = this.playground.player;
+    const { recording, step, stepsDone, isPlaying, playhead } = this.#parts.player;
     if (isPlaying || step < 0) return step;
     const silent = recording?.steps.slice(step + 1, stepsDone) ?? [];
     const table = silent.findLastIndex(({ text }) => text.trimEnd().split("\n", 3).length > 2);
@@ -149,10 +150,11 @@ export class Transcript {
    * @param {number} departure the first step that differs, or -1
    */
   stepsView(expected, departure) {
-    const { t, player, steps, opening } = this.playground;
+    const { t, player, session, guide } = this.#parts;
+    const steps = stepsRun(session);
     const shown = player.recording?.steps;
     const agreed = departure >= 0 ? departure : (shown ?? expected).length;
-    const done = shown ? player.stepsDone : opening ?? 0;
+    const done = shown ? player.stepsDone : guide?.opening ?? 0;
     const current = Math.max(0, shown ? this.currentStep() : done - 1);
     const key = [current, done, !shown, this.isWhole].join(); // a change of any moves the window
     /** @type {(lines: Child, at: number, state?: string) => Child} at: its place in the run */
@@ -180,9 +182,9 @@ export class Transcript {
    * @param {boolean} isFolded
    */
   printedView(isFolded) {
-    const { t, steps, player } = this.playground;
+    const { t, session, player } = this.#parts;
     const text = () => scroller(t("play.transcript"), h("pre", { translate: "no" },
-      steps?.slice(0, Math.max(player.stepsDone, player.step + 1)).map((step) => step.text)
+      stepsRun(session)?.slice(0, player.stepsBegun).map((step) => step.text)
         .join("\n").slice(-MAX_PRINTED)));
     return isFolded ? this.printedPanel.render(t("play.transcript"), text, { part: "output" })
       : h("div", { part: "output" }, text());

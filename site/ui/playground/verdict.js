@@ -4,20 +4,19 @@ import { compare } from "../compare.js";
 import { differenceText } from "../difference.js";
 
 /** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
-/** @import { Difference } from "../compare.js" */
-/** @import { Outcome } from "../types.js" */
-/** @import { Playground } from "./playground.js" */
-
-/** @typedef {Outcome & { difference: Difference | null }} Verdict */
+/** @import { Verdict } from "../session/types.js" */
+/** @import { Source } from "../source/source.js" */
+/** @import { Outcome, Translate } from "../types.js" */
 
 /**
- * @param {Playground} playground
+ * @param {Translate} t
+ * @param {Source} source
  * @param {PlaygroundAnswer} answer
- * @param {boolean} [isSwitch] a switch made the script
+ * @param {Record<"isGuided" | "isSolution" | "isSwitch", boolean>} origin of the script
  * @returns {Verdict}
  */
-export function verdictOf({ t, source, isGuided, exercise }, answer, isSwitch) {
-  const { expected = null, script: original } = source ?? {};
+export function verdictOf(t, source, answer, { isGuided, isSolution, isSwitch }) {
+  const { expected, script: original } = source;
   const { script, errors: [error], bytes, steps, goal } = answer;
   const isComparable = expected !== null && script === original;
   const difference = isComparable ? compare(expected, bytes) : null;
@@ -31,7 +30,7 @@ export function verdictOf({ t, source, isGuided, exercise }, answer, isSwitch) {
     const { unmet } = goal;
     if (unmet?.code === "syntax") return say("own", "play.bad-goal", { message: unmet.text });
     // Only the reader's own script can solve an exercise.
-    if (isGuided) return say("own", exercise.isPlayingSolution ? "play.solution-shown" : "");
+    if (isGuided) return say("own", isSolution ? "play.solution-shown" : "");
     if (!unmet) return say("solved", "play.solved");
     return say("own", "play.unsolved", { message: unmet.feedback });
   }

@@ -2,7 +2,7 @@
 
 import { h } from "../dom.js";
 import { tool } from "../player/transport.js";
-import { fullScreenButton } from "./slide.js";
+import { fullScreenButton } from "./full-screen-button.js";
 
 export { default as styles } from "../css/slide.css";
 

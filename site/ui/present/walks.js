@@ -12,6 +12,10 @@ import { PACES } from "../player/pacing.js";
 /** @import { Event } from "../player/recording.js" */
 /** @import { Translate, Walk } from "../types.js" */
 
+/** @type {Walk} With it, a clicker's keys go to the slide deck. */
+export const NO_STEPS =
+  { step: 0, count: 0, hasNext: false, next() {}, seek() {}, view: () => null };
+
 /**
  * In a presentation, a step's question takes a press of its own. A slider is the last step.
  * @param {Translate} t

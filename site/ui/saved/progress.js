@@ -1,53 +1,58 @@
-// What a reader has done, kept in this browser alone: sections that a run reproduced, answers,
-// guesses, exercises. Where nothing can be stored it is kept until the page is left.
+// What a reader has done in one copy of the course: answers, predictions, solved lessons, and the
+// sections that a run reproduced. Two copies on one origin share none of it.
 
-/**
- * A guess, and what the engine said to it.
- * @typedef {object} Guess
- * @property {string} guess
- * @property {string} value
- */
+import { elementsPrefix, progressKey } from "./keys.js";
+import { parseProgress } from "./records.js";
+import { browserStore } from "./storage.js";
 
-/**
- * @typedef {object} Record
- * @property {string} build the build whose engine reproduced the sections in `proved`
- * @property {string[]} proved "demo#section", each the same as the golden text, byte for byte
- * @property {string[]} solved the pages whose exercise or incident was solved, oldest first
- * @property {{ [id: string]: Guess }} guesses
- * @property {{ [id: string]: number }} answers the one that was checked last, from 0
- */
+/** @import { Prediction, ProgressRecord } from "./records.js" */
 
-/** What is kept, for all pages of one site: two sites of one origin do not share it. */
 export class Progress {
+  #root;
+  #build;
+  #store;
+  /** @type {(() => void)[]} */
+  #changeListeners = [];
+  /** @type {(() => void)[]} */
+  #clearListeners = [];
+  /** @type {Set<string>} the questions that were answered since the last save that worked */
+  #unsavedAnswers = new Set();
+
   /**
    * @param {string} root the site's path on its origin
    * @param {string} build
-   * @param {() => Storage} storage may throw, as may everything that it gives
    */
-  constructor(root, build, storage = () => localStorage) {
-    /** @private */
-    this.key = `kaen-log ${root}`;
-    /** @private */
-    this.build = build;
-    /** @private */
-    this.storage = storage;
-    /** @private @type {Record} */
-    this.record = this.none();
-    /** @private @type {Set<() => void>} */
-    this.listeners = new Set();
-    /** Whether all that is known here is stored: then what is stored is all there is. */
-    this.isStored = true;
-    /** Called after each attempt to store. */
-    this.onStore = () => {};
-    this.read();
+  constructor(root, build, store = browserStore) {
+    this.#root = root;
+    this.#build = build;
+    this.#store = store;
+  }
+
+  /** Whether all of it will outlive this page. */
+  get isStored() {
+    return this.#store.isAvailable && !this.#store.hasUnsaved(this.#key);
+  }
+
+  /** The pages whose exercise or incident was solved, oldest first. */
+  get solved() {
+    return this.#record.solved;
   }
 
   /**
-   * Reports whether a run in this browser, with this build, reproduced a section.
+   * Reports whether the answer to a question could not be saved.
+   * @param {string} id
+   */
+  isUnsaved(id) {
+    return this.#unsavedAnswers.has(id);
+  }
+
+  /**
+   * Reports whether a run with this build reproduced a section.
    * @param {string} name "demo#section"
    */
   hasProved(name) {
-    return this.record.proved.includes(name);
+    const { build, proved } = this.#record;
+    return build === this.#build && proved.includes(name);
   }
 
   /**
@@ -56,158 +61,88 @@ export class Progress {
    */
   prove(name, isSame) {
     if (this.hasProved(name) === isSame) return;
-    this.change((record) => {
-      record.proved = record.proved.filter((each) => each !== name);
-      if (isSame) record.proved.push(name);
+    this.#update(({ build, proved }) => {
+      const others = build === this.#build ? proved.filter((each) => each !== name) : [];
+      return { build: this.#build, proved: isSame ? [...others, name] : others };
     });
-  }
-
-  /** The pages whose exercise or incident was solved, oldest first. */
-  get solved() {
-    return this.record.solved;
   }
 
   /** @param {string} page */
   keepSolved(page) {
     if (this.solved.includes(page)) return;
-    this.change(({ solved }) => {
-      if (!solved.includes(page)) solved.push(page); // another window may have been first
-    });
+    this.#update(({ solved }) => ({ solved: [...new Set([...solved, page])] }));
   }
 
   /** @param {string} id */
   answer(id) {
-    return this.record.answers[id] ?? null;
+    return this.#record.answers[id] ?? null;
   }
 
-  /**
-   * @param {string} id
-   * @param {number} choice
-   */
+  /** @type {(id: string, choice: number) => void} */
   keepAnswer(id, choice) {
-    this.change(({ answers }) => {
-      answers[id] = choice;
-    });
+    this.#unsavedAnswers.add(id);
+    this.#update(({ answers }) => ({ answers: { ...answers, [id]: choice } }));
   }
 
   /** @param {string} id */
   guess(id) {
-    return this.record.guesses[id] ?? null;
+    return this.#record.guesses[id] ?? null;
   }
 
-  /**
-   * @param {string} id
-   * @param {Guess} guess
-   */
+  /** @type {(id: string, guess: Prediction) => void} */
   keepGuess(id, guess) {
-    this.change(({ guesses }) => {
-      guesses[id] = guess;
-    });
+    this.#unsavedAnswers.add(id);
+    this.#update(({ guesses }) => ({ guesses: { ...guesses, [id]: guess } }));
   }
 
-  /**
-   * Calls back when all of it was cleared.
-   * @param {() => void} listener
-   */
+  /** @param {() => void} listener called after each change, in this tab or in another */
+  onChange(listener) {
+    this.#changeListeners.push(listener);
+  }
+
+  /** @param {() => void} listener called when all of it was cleared */
   onClear(listener) {
-    this.listeners.add(listener);
+    this.#clearListeners.push(listener);
   }
 
-  removeListeners() {
-    this.listeners.clear();
-  }
-
+  /** Also removes the work in the elements of its pages, but not that of a copy in a subfolder. */
   clear() {
-    try {
-      this.storage().removeItem(this.key);
-    } catch { /* then nothing is stored there */ }
-    this.forget();
+    const prefix = elementsPrefix(this.#root);
+    for (const key of this.#store.keys(prefix)) {
+      if (!key.includes("/", prefix.length)) this.#store.write(key, null);
+    }
+    this.#store.write(this.#key, null);
+    this.hear({ key: this.#key, newValue: null });
   }
 
   /**
-   * Takes in what another window did to the storage: what was cleared there is cleared here.
+   * Takes in what another tab did to the storage: what was cleared there is cleared here.
    * @param {Pick<StorageEvent, "key" | "newValue">} event its key is null where all was removed
    */
   hear({ key, newValue }) {
-    if (!newValue && (key ?? this.key) === this.key) this.forget();
-  }
-
-  /** Takes in what other windows have stored meanwhile, unless that would lose something. */
-  refresh() {
-    if (this.isStored) this.read();
-  }
-
-  /** @private */
-  forget() {
-    this.record = this.none();
-    for (const listener of this.listeners) listener();
-  }
-
-  /** @private @returns {Record} */
-  none() {
-    return { build: this.build, proved: [], solved: [], guesses: {}, answers: {} };
-  }
-
-  /**
-   * Changes what is kept, and what another window of the site has kept meanwhile with it.
-   * @private
-   * @param {(record: Record) => void} edit
-   */
-  change(edit) {
-    this.refresh();
-    edit(this.record);
-    try {
-      this.storage().setItem(this.key, JSON.stringify(this.record));
-      this.isStored = true;
-    } catch {
-      this.isStored = false; // forbidden or full: it is kept until the page is left
+    if (key !== null && key !== this.#key) return;
+    if (!newValue) {
+      this.#unsavedAnswers.clear();
+      for (const listener of this.#clearListeners) listener();
     }
-    this.onStore();
+    for (const listener of this.#changeListeners) listener();
   }
 
-  /**
-   * Takes what is stored, as far as it has the shape that it must have: anything may stand there,
-   * and nothing where another window has cleared it.
-   * @private
-   */
-  read() {
-    /** @type {unknown} */
-    let stored;
-    try {
-      stored = JSON.parse(this.storage().getItem(this.key) ?? "null");
-    } catch {
-      this.isStored = false;
-      return;
-    }
-    const record = this.none();
-    const { build, proved, solved, guesses, answers } = fieldsOf(stored);
-    for (const [id, choice] of Object.entries(fieldsOf(answers))) {
-      if (typeof choice === "number") record.answers[id] = choice;
-    }
-    for (const [id, kept] of Object.entries(fieldsOf(guesses))) {
-      const { guess, value } = fieldsOf(kept);
-      if (typeof guess === "string" && typeof value === "string") {
-        record.guesses[id] = { guess, value };
-      }
-    }
-    if (build === this.build) record.proved = namesIn(proved);
-    record.solved = namesIn(solved);
-    this.record = record;
+  get #key() {
+    return progressKey(this.#root);
   }
-}
 
-/**
- * @param {unknown} value
- * @returns {{ [name: string]: unknown }}
- */
-function fieldsOf(value) {
-  return typeof value === "object" && value !== null ? { ...value } : {};
-}
+  get #record() {
+    return parseProgress(this.#store.read(this.#key));
+  }
 
-/**
- * @param {unknown} value
- * @returns {string[]}
- */
-function namesIn(value) {
-  return Array.isArray(value) ? value.filter((name) => typeof name === "string") : [];
+  /** @param {(stored: ProgressRecord) => Partial<ProgressRecord>} change */
+  #update(change) {
+    const isStored = this.#store.update(this.#key, (text) => {
+      const stored = parseProgress(text);
+      return JSON.stringify({ ...stored, ...change(stored) });
+    });
+    if (isStored) this.#unsavedAnswers.clear();
+    for (const listener of this.#changeListeners) listener();
+  }
 }

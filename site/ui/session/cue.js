@@ -1,11 +1,10 @@
-// What the player is to do with the result of a run.
+// What is to be played once a run has arrived.
 
 /**
  * The steps to play: from up to, but not including, to. If they are equal, the playhead only moves.
- * With fromGuideStart they begin where the guide's timeline does, which only the run can tell.
- * @typedef {{ from?: number | undefined, to?: number | undefined, isFast?: boolean,
- *   isStory?: boolean, isInstant?: boolean, key?: string, open?: string,
- *   fromGuideStart?: boolean }} Range
+ * With fromLine they begin at that line of the script or later, which only the run can tell.
+ * @typedef {{ from?: number | undefined, to?: number | undefined, fromLine?: number,
+ *   isFast?: boolean, isStory?: boolean, isInstant?: boolean, key?: string, open?: string }} Range
  */
 /**
  * What a run is for.
@@ -13,27 +12,34 @@
  * @property {Range | null} range null leaves the player alone
  * @property {boolean} [isAnswered] the last answer will do, if it is for the same script
  * @property {boolean} [isSwitch]
- * @property {boolean} [skipsSetup] the range begins after the setup
  */
 
 /** @type {(step: number) => Range} */
 export const at = (step) => ({ from: step, to: step });
 export const END = at(Infinity);
-/** @type {(step: number, range: Range) => Range} */
-export const notBefore = (step, { from = 0, to = Infinity }) =>
-  ({ from: Math.max(step, from), to: Math.max(step, to) });
 /** @returns {Cue} */
 export const stay = () => ({ range: null, isAnswered: true });
 
 /**
- * @param {import("../playground/playground.js").Playground} playground
- * @param {Range} range
+ * Returns the number of the line that follows the first lines of a script.
+ * @param {string} start
  */
-export function playRange({ player, guide }, range) {
-  const { to = Infinity, isFast = false, isStory = false, isInstant, key, open } = range;
-  const from = (range.fromGuideStart ? guide?.start : range.from) ?? 0;
-  if (open !== undefined) player.opened = open;
-  if (from === to) return player.seek(from);
-  player.play(from, to, { isFast, isStory, key });
-  if (isInstant) player.finish();
+export const lineAfter = (start) => start.split("\n").length;
+
+/** @type {(run: { steps: { line: number }[] }, line: number) => number} */
+export const commandsBefore = ({ steps }, line) => steps.filter((step) => step.line < line).length;
+
+/**
+ * Returns how many commands of a run are in the first lines of its script.
+ * @type {(run: { steps: { line: number }[] }, start: string) => number}
+ */
+export const commandsIn = (run, start) => commandsBefore(run, lineAfter(start));
+
+/**
+ * Turns a range's fromLine into steps.
+ * @type {(range: Range, run: { steps: { line: number }[] }) => Range}
+ */
+export function resolveRange({ fromLine = 0, from = 0, to = Infinity, ...rest }, run) {
+  const first = commandsBefore(run, fromLine);
+  return { ...rest, from: Math.max(first, from), to: Math.max(first, to) };
 }

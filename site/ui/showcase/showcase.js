@@ -1,151 +1,173 @@
-// The front page's running cluster: a playground with one button, which kills a broker and then
-// brings it back. It runs only while the reader can see it, and saves nothing.
+// The front page's running cluster. Its one button kills a broker and then brings it back. It runs
+// only while the reader can see it, and saves nothing, so every visit starts afresh.
 
+import { Actions } from "../actions.js";
+import { Cluster } from "../cluster/index.js";
 import { button, statusLine } from "../controls.js";
 import { h } from "../dom.js";
 import { frame } from "../frame.js";
+import { translator } from "../i18n.js";
+import { LAYOUTS } from "../layouts.js";
+import { Player } from "../player/player.js";
 import { tool } from "../player/transport.js";
-import { Playground } from "../playground/playground.js";
-import { END } from "../session/cue.js";
+import { NO_STEPS } from "../present/walks.js";
+import { ScriptSession } from "../session/session.js";
+import { showRefusal, showRun } from "../show-run.js";
 
-/** @import { Context } from "../types.js" */
+/** @import { Source } from "../source/source.js" */
+/** @import { Call, Context, View } from "../types.js" */
 
-export class Showcase extends Playground {
-  /** @param {Context} context */
-  constructor(context) {
-    super(context);
-    /** @private it starts when it comes into view; false once the reader has paused it */
-    this.runsInView = !window.matchMedia("(prefers-reduced-motion: reduce)").matches;
-    /** @private */
-    this.isInView = false;
-    /** @private a press waits for the engine */
-    this.isPressed = false;
+/** @implements {View} */
+export class Showcase {
+  runsLong = true;
+  #context;
+  #player;
+  #session;
+  #runner;
+  /** It starts when it comes into view; false once the reader has paused it. */
+  #runsInView = !window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+  #isInView = false;
+  /** A press waits for the engine. */
+  #isPressed = false;
 
-    // The runner pauses by itself when the element or the tab is hidden.
+  /**
+   * @param {Context} context
+   * @param {Source} source
+   */
+  constructor(context, source) {
+    const player = new Player(translator(context.lang),
+      { layout: LAYOUTS.showcase, onMove: context.update });
+    const session = new ScriptSession({ context, lesson: source, hooks: {
+      stepsBegun: () => player.stepsBegun,
+      onDisplay: (display) => showRun(player, display, { icons: source.icons }),
+      onRefusal: (text) => showRefusal(player, text),
+    } });
+    // For the preset's faults, the picture would draw a menu on each broker.
+    const actions = new Actions({ controls: ["run"], menus: [] }, session, player);
+    const startAgain = () => void this.#startAgain();
+    this.#context = context;
+    this.#player = player;
+    this.#session = session;
+    this.#runner = new Cluster({ context, session, player, actions, startAgain }).runner;
+  }
+
+  /** The runner pauses by itself when the element or the tab is hidden. */
+  start() {
     const observer = new IntersectionObserver((entries) => {
-      this.isInView = entries.at(-1)?.isIntersecting ?? false;
-      this.resumeInView();
+      this.#isInView = entries.at(-1)?.isIntersecting ?? false;
+      this.#resumeInView();
     });
-    observer.observe(context.host);
-    document.addEventListener("visibilitychange", () => this.resumeInView());
+    observer.observe(this.#context.host);
+    document.addEventListener("visibilitychange", () => this.#resumeInView());
   }
 
-  /**
-   * Leaves out the preset's faults, for which the picture would draw a menu on each broker.
-   * @override
-   */
-  get controls() {
-    return ["run"];
-  }
-
-  /** @override */
   async preloaded() {
-    await this.showOpening();
-    this.resumeInView();
+    await this.open();
+    this.#resumeInView();
   }
 
-  /**
-   * Keeps the script out of storage, so that every visit starts with a healthy cluster.
-   * @override
-   * @param {string} script
-   */
-  save(script) {
-    this.script = script;
-    this.context.update();
+  /** Runs the preset's script, unless there is a picture already. */
+  async open() {
+    if (!this.#session.shown) await this.#session.replay();
   }
 
-  /** @override */
+  walk() {
+    return NO_STEPS;
+  }
+
+  input() {
+    return { script: this.#session.script };
+  }
+
+  /** @param {Call} call */
+  run(call) {
+    return this.#session.run(call);
+  }
+
+  async reset() {
+    this.#session.reset();
+    if (this.#session.answer) await this.#session.replay();
+  }
+
+  clear() {
+    this.#player.pause();
+  }
+
   render() {
-    if (!this.source) return null;
-    const { controller, hint } = this.context;
+    const { controller, hint } = this.#context;
     const progress = controller.isBusy ? controller.status : hint();
-    const row = h("div", { class: "showcase-buttons" }, this.mainButton(), this.pauseButton());
+    const row = h("div", { class: "showcase-buttons" }, this.#mainButton(), this.#pauseButton());
     return frame({
       state: "showcase lesson",
-      player: [row, this.player.view({ empty: h("p", null, progress) })],
+      player: [row, this.#player.view({ empty: h("p", null, progress) })],
       details: controller.state === "failed" && statusLine(controller),
     });
   }
 
-  /** @private */
-  mainButton() {
-    const { t } = this;
+  #mainButton() {
+    const { t } = this.#player;
     const props = { class: "primary", isSingle: true };
-    if (this.cluster?.runner.isAtLimit) {
-      return button(t("cluster.player.again"), () => this.startAgain(), props);
+    if (this.#runner.isAtLimit) {
+      return button(t("cluster.player.again"), () => this.#startAgain(), props);
     }
-    const dead = this.deadBroker();
+    const dead = this.#deadBroker();
     const label = dead ? t("cluster.showcase.restart", dead) : t("cluster.showcase.kill");
-    return button(label, () => this.killOrRestart(), props);
+    return button(label, () => this.#killOrRestart(), props);
   }
 
-  /** @private */
-  pauseButton() {
-    const { t } = this;
-    if (this.player.isPlaying) return tool("pause", t("player.pause"), () => this.pause());
-    return tool("play", t("player.play"), () => this.play());
+  #pauseButton() {
+    const { t, isPlaying } = this.#player;
+    if (isPlaying) return tool("pause", t("player.pause"), () => this.#pause());
+    return tool("play", t("player.play"), () => this.#play());
   }
 
-  /** @private The story's tables at the playhead. */
-  get tables() {
-    const { recording, count } = this.player.playhead;
+  /** The story's tables at the playhead. */
+  get #tables() {
+    const { recording, count } = this.#player.playhead;
     return recording.stateAt(count);
   }
 
-  /** @private */
-  deadBroker() {
-    return [...this.tables.actors.values()].find(({ role, up }) => role === "broker" && !up);
+  #deadBroker() {
+    return [...this.#tables.actors.values()].find(({ role, up }) => role === "broker" && !up);
   }
 
-  /** @private Returns a broker that leads a partition, so that its death has a visible effect. */
-  leadingBroker() {
-    const { actors, partitions } = this.tables;
+  /** Returns a broker that leads a partition, so that its death has a visible effect. */
+  #leadingBroker() {
+    const { actors, partitions } = this.#tables;
     const partition = [...partitions.values()].find(({ leader }) => leader);
     return actors.get(partition?.leader ?? "");
   }
 
-  /** @private */
-  async killOrRestart() {
-    if (this.isPressed || !this.presses.isEmpty) return;
-    this.isPressed = true;
-    await this.play();
-    this.isPressed = false;
+  async #killOrRestart() {
+    if (this.#isPressed || this.#session.presses.length > 0) return;
+    this.#isPressed = true;
+    await this.#play();
+    this.#isPressed = false;
 
-    const dead = this.deadBroker();
-    const broker = dead ?? this.leadingBroker();
+    const dead = this.#deadBroker();
+    const broker = dead ?? this.#leadingBroker();
     if (!broker) return; // the engine did not load
-    this.presses.add({ edit: "button", name: dead ? "restart" : "kill", broker: broker.name });
+    this.#session.press({ edit: "button", name: dead ? "restart" : "kill", broker: broker.name });
   }
 
-  /** @private Runs the preset's script, unless there is a picture already. */
-  async showOpening() {
-    if (!this.shown) await this.start({ range: END });
+  async #play() {
+    this.#runsInView = true;
+    await this.open();
+    if (this.#session.shown && !this.#runner.isRunning) await this.#runner.start();
   }
 
-  /** @private */
-  async play() {
-    this.runsInView = true;
-    await this.showOpening();
-    const runner = this.cluster?.runner;
-    if (this.shown && !runner?.isRunning) await runner?.start();
+  #pause() {
+    this.#runsInView = false;
+    this.#player.pause();
   }
 
-  /** @private */
-  pause() {
-    this.runsInView = false;
-    this.player.pause();
+  #resumeInView() {
+    const isVisible = this.#isInView && !document.hidden;
+    if (isVisible && this.#runsInView && this.#session.shown) void this.#play();
   }
 
-  /** @private */
-  resumeInView() {
-    const isVisible = this.isInView && !document.hidden;
-    if (isVisible && this.runsInView && this.shown) void this.play();
-  }
-
-  /** @private */
-  async startAgain() {
-    this.save(this.source?.script ?? "");
-    await this.start({ range: END });
-    await this.play();
+  async #startAgain() {
+    await this.reset();
+    await this.#play();
   }
 }

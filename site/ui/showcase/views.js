@@ -1,6 +1,7 @@
 // The views of the front page's running cluster.
 
-import { cluster } from "../cluster/index.js";
+import { styles as clusterStyles } from "../cluster/index.js";
+import { readSource } from "../source/source.js";
 import { Showcase } from "./showcase.js";
 import styles from "./showcase.css";
 
@@ -9,7 +10,6 @@ import styles from "./showcase.css";
 /** @type {(views: Views) => Views} */
 export const withShowcase = (views) => ({
   ...views,
-  playground: (context) => new Showcase(context),
-  // The playground adds the cluster view itself, and its styles with it. These must come later.
-  loadedStyles: () => [...views.loadedStyles(), cluster.styles, styles],
+  playground: async (context, call) => new Showcase(context, await readSource(context, call)),
+  loadedStyles: () => [...views.loadedStyles(), clusterStyles, styles],
 });

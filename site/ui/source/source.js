@@ -4,13 +4,13 @@ import { klogError } from "../../runtime/error.js";
 import { fetchFile } from "../../runtime/fetch-file.js";
 import { absolute } from "../attributes.js";
 import { controlNames, controlOf, menusFor } from "../control-table.js";
-import { shorten } from "../i18n.js";
+import { shorten, translator } from "../i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { hasUnsoundGuess, namesIn, readLesson } from "./lesson.js";
 import { readSlider, sliderMistake } from "./slider-markup.js";
 
-/** @import { Preset, Translate } from "../types.js" */
+/** @import { Call, Context, Preset, Translate } from "../types.js" */
 /** @import { Lesson, Markup } from "./lesson.js" */
 /** @import { SliderSource } from "./slider-markup.js" */
 
@@ -72,14 +72,15 @@ function presetOf(name) {
 
 /**
  * Errors: a KlogError for an unknown name, or a file that cannot be fetched.
- * @param {Translate} t
- * @param {HTMLElement} host
- * @param {AbortSignal} signal
+ * @param {Pick<Context, "host" | "lang">} context
+ * @param {Call} call
  */
-export const readSource = (t, host, signal) => sourceOf(t, markupOf(host), (name) => {
-  const url = host.getAttribute(name);
-  return url ? fetchFile(absolute(url), signal) : null;
-});
+export function readSource({ host, lang }, { signal }) {
+  return sourceOf(translator(lang), markupOf(host), (name) => {
+    const url = host.getAttribute(name);
+    return url ? fetchFile(absolute(url), signal) : null;
+  });
+}
 
 /**
  * The part of readSource that needs no DOM.

@@ -19,14 +19,15 @@ const leavesCached = ({ story }) => story.steps.some((events) =>
  * "epochs" to what a cast uses, and "lesson" for the arrangers.
  * @param {Cast} cast
  * @param {Recording} recording
- * @param {boolean} isLesson
+ * @param {boolean} isSimplified
  */
-export function chooseDetail({ uses, brokers }, recording, isLesson) {
+export function chooseDetail({ uses, brokers }, recording, isSimplified) {
   const isKafkaMode = uses.has("controllers");
   const isDemo = recording.steps.length === 0 && recording.events.length > 0;
   // Among brokers that fsync every write, a power cut is a story about leaders.
   const hasPowerCut = uses.has("crash") && (isKafkaMode || brokers.length === 1);
-  const hasDisk = !isLesson || isDemo || hasPowerCut || ABOUT_DISK.some((kind) => uses.has(kind))
+  const hasDisk = !isSimplified || isDemo || hasPowerCut
+    || ABOUT_DISK.some((kind) => uses.has(kind))
     || !isKafkaMode && leavesCached(recording);
   if (hasDisk) uses.add("disk");
   if (hasDisk || brokers.length > 1 || uses.has("transactions")) uses.add("watermark");
@@ -35,8 +36,8 @@ export function chooseDetail({ uses, brokers }, recording, isLesson) {
   // A group's story is about its progress, about how it shares the work, or about its protocol.
   const isAboutProgress = uses.has("commits") && !uses.has("revoke");
   const isAboutProtocol = !uses.has("process") || uses.has("evict");
-  if (!isLesson || isKafkaMode || isAboutProgress) uses.add("lag");
-  if (!isLesson || isAboutProtocol) uses.add("generation");
-  if (!isLesson || uses.has("fence") || uses.has("held")) uses.add("epochs");
-  if (isLesson) uses.add("lesson");
+  if (!isSimplified || isKafkaMode || isAboutProgress) uses.add("lag");
+  if (!isSimplified || isAboutProtocol) uses.add("generation");
+  if (!isSimplified || uses.has("fence") || uses.has("held")) uses.add("epochs");
+  if (isSimplified) uses.add("lesson");
 }

@@ -65,11 +65,11 @@ export function flagsOf(t, { state, cast, layout, event }, { row, replica, parti
   /** @type {Flag[]} */
   const flags = [];
   if (cast.uses.has("transactions") && leads) {
-    const isLesson = cast.uses.has("lesson") && !layout.isCluster;
-    const bounds = boundsOf(t, replica, layout.isCompact || isLesson);
+    const isSimplified = cast.uses.has("lesson") && !layout.isCluster;
+    const bounds = boundsOf(t, replica, layout.isCompact || isSimplified);
     // A lesson with one broker flags only the place where a transaction holds readers back.
     const isHeldBack = Number(replica.lastStable) < Number(replica.highWatermark);
-    if (!isLesson) flags.push(...bounds);
+    if (!isSimplified) flags.push(...bounds);
     else if (isHeldBack && bounds[0]) flags.push({ ...bounds[0], side: 1 });
   } else if (layout.isCluster && !isDead || event?.kind === "high-watermark"
     && cast.uses.has("watermark") && event.partitions.includes(replica.partition)) {

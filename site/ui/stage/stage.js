@@ -107,7 +107,7 @@ export class Stage extends Canvas {
     /** @private @type {Record<string, string>} */
     this.icons = {};
     /** @private */
-    this.isLesson = false;
+    this.isSimplified = false;
     /**
      * Where the reader has paged to. It lasts until the event or the partition changes.
      * @private
@@ -125,16 +125,16 @@ export class Stage extends Canvas {
    * @param {Record<string, string>} [options.icons] glyphs, by the name of a client or group
    * @param {boolean} [options.hasBytes] notes the size of the newest batch
    * @param {Recording[]} [options.peers] other runs that must get the same layout
-   * @param {boolean} [options.isLesson] leaves out what the story is not about
+   * @param {boolean} [options.isSimplified] leaves out what the story is not about
    */
-  load(recording, { icons = {}, hasBytes, peers = [], isLesson = false } = {}) {
+  load(recording, { icons = {}, hasBytes, peers = [], isSimplified = false } = {}) {
     const old = this.story?.recording === recording ? this.story.cast : null;
-    const isSame = old?.peers.length === peers.length && isLesson === this.isLesson
+    const isSame = old?.peers.length === peers.length && isSimplified === this.isSimplified
       && peers.every((peer) => old.peers.includes(peer));
     const cast = isSame ? old : new Cast(recording, peers);
     cast.catchUp();
-    this.isLesson = isLesson;
-    chooseDetail(cast, recording, isLesson);
+    this.isSimplified = isSimplified;
+    chooseDetail(cast, recording, isSimplified);
     this.adapt(cast);
     if (hasBytes) cast.uses.add("batch-bytes");
     this.story = { recording, cast, arrange: arrangeStory };
@@ -176,7 +176,7 @@ export class Stage extends Canvas {
     if (!this.story) return STANDARD_HEIGHT;
     const { cast, arrange } = this.story;
     const isTall = cast.consumers.length > 0 || cast.brokers.length > 1;
-    const height = this.isLesson && isTall ? LESSON_HEIGHT - footOf(cast) : 0;
+    const height = this.isSimplified && isTall ? LESSON_HEIGHT - footOf(cast) : 0;
     return this.keep("height", [width, lazyExtras.module], () => footOf(cast)
       + arrange(cast, { width, height, faults: 0, hasMemberButtons: false }).height);
   }

@@ -33,25 +33,24 @@ const KEY_PRESSES = 60;
 const roundUp = (choices, least) => choices.find((each) => each >= least) ?? least;
 
 /**
- * @param {{ startMs: number, endMs: number, isCompact?: boolean, isLesson?: boolean,
+ * @param {{ startMs: number, endMs: number, isCompact?: boolean, isRow?: boolean,
  *   isFinished?: boolean }} range
  * @param {number} left
  * @param {number} right
  * @param {boolean} hasCharts
  */
 export function axisOf(range, left, right, hasCharts) {
-  const { startMs, endMs, isCompact, isLesson, isFinished } = range;
+  const { startMs, endMs, isCompact, isRow, isFinished } = range;
   const leastMs = hasCharts && !isCompact ? LEAST_CHARTED_MS : 0;
   const spanMs = isFinished ? Math.max(endMs - startMs, SECOND)
     : roundUp(SPANS, Math.max(endMs - startMs, leastMs));
   const pixelMs = spanMs / Math.max(right - left, 1);
   return {
     startMs, spanMs, left, right,
-    tickMs: roundUp(STEPS, (isLesson ? LESSON_TICK_GAP : TICK_GAP) * pixelMs),
+    tickMs: roundUp(STEPS, (isRow ? LESSON_TICK_GAP : TICK_GAP) * pixelMs),
     columnMs: roundUp(STEPS, Math.max(SECOND, COLUMN_WIDTH * pixelMs)),
     keyMs: roundUp(STEPS, Math.max(hasCharts ? SECOND : 0, spanMs / KEY_PRESSES)),
     xOf: (/** @type {number} */ ms) => left + clamp(ms - startMs, 0, spanMs) / pixelMs,
-    timeAt: (/** @type {number} */ x) => Math.round(startMs + (x - left) * pixelMs),
   };
 }
 

@@ -1,6 +1,7 @@
 // The picture under the playhead: flags, the scrubber's track, the charts and the axis.
 
 import { h } from "../../dom.js";
+import { trackView } from "../../player/scrubber.js";
 import { label, line, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 import { SECOND, axisOf, durationText } from "./axis.js";
@@ -29,18 +30,18 @@ const FORMS = {
 const OWNERS_FORM = { ...FORMS.lesson, left: 64, flagY: 105, trackY: 88, top: 88 };
 
 /** @type {(runs: Series[], frame: Frame) => Chart[]} */
-function chartsOf(runs, { isLesson, isCompact, isFile }) {
+function chartsOf(runs, { isRow, isCompact, isFile }) {
   if (!runs.some((run) => run.hasLoad)) return [];
   // A lag that rises after a stall is only a consequence of it.
-  if (isLesson && runs.some((run) => run.longestWaitMs >= SECOND)) return ["slowest"];
+  if (isRow && runs.some((run) => run.longestWaitMs >= SECOND)) return ["slowest"];
   if (isCompact && !isFile) return [runs.some((run) => run.hasRisingLag) ? "lag" : "slowest"];
   const hasConsumer = runs.some((run) => run.hasConsumer);
   return hasConsumer ? ["acknowledged", "slowest", "lag"] : ["acknowledged", "slowest"];
 }
 
 /** @type {(frame: Frame, hasCharts: boolean) => keyof typeof FORMS} */
-function formOf({ isLesson, isCompact, isFile, width }, hasCharts) {
-  if (isLesson) return "lesson";
+function formOf({ isRow, isCompact, isFile, width }, hasCharts) {
+  if (isRow) return "lesson";
   if (isCompact && !isFile) return "compact"; // paper has room for all charts
   return width >= WIDE_FROM && hasCharts ? "wide" : "narrow";
 }
@@ -85,13 +86,14 @@ export function figureView(t, layout, columns, flags) {
     h("g", null, stallsOf(placed).map((stall) => rect(
       { x: stall.left, y: trackY, w: stall.right - stall.left, h: bottom - trackY }, 0, "floor"))),
     h("g", null, flags.map((flag) => flagView(flag, flagY, bottom))),
-    rect({ x: left - 2, y: trackY - 2, w: right - left + 4, h: 4 }, 2, "hair"),
+    trackView({ left, right, y: trackY }),
     ticksView(t, layout),
     charts.map((chart, i) => {
       const base = top + (i + 1) * pitch;
+      const box = { x: left, y: base - pitch + 9, w: drawn, h: pitch - 9 };
       return h("g", { "data-chart": chart }, legendView(t, layout, chart, columns.at(-1), base),
         line([[left, base + 0.5], [right, base + 0.5]], "hair", 1),
-        PLOTS[chart](t, placed, { x: left, y: base - pitch + 9, w: drawn, h: pitch - 9 }));
+        PLOTS[chart](t, placed, box, layout.axis));
     })];
 }
 

@@ -2,12 +2,14 @@
 
 import { h } from "../../dom.js";
 import { commas } from "../../i18n.js";
+import { trackView } from "../../player/scrubber.js";
 import { clamp } from "../../stage/geometry.js";
-import { label, line, path, rect } from "../../stage/shapes.js";
+import { label } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 import { SECOND, durationText } from "./axis.js";
 import { ticksView } from "./figure.js";
 import { plainFlagView } from "./flags.js";
+import { lineChart, peakOf, pointOf } from "./line-chart.js";
 import { ownersView } from "./owners-chart.js";
 import { LEAST_LAG } from "./plots.js";
 
@@ -15,9 +17,8 @@ import { LEAST_LAG } from "./plots.js";
 /** @import { Translate } from "../../types.js" */
 /** @import { Layout } from "./figure.js" */
 /** @import { Flag } from "./flags.js" */
+/** @import { Reading } from "./line-chart.js" */
 /** @import { Column } from "./series.js" */
-
-/** @typedef {{ ms: number, value: number }} Reading */
 
 /** The y of the scale's highest value. The caption stands above it. */
 const CHART_TOP = 19;
@@ -73,20 +74,15 @@ function chartView(t, { charts: [chart], highest, axis, trackY, width }, columns
   const isLag = chart === "lag";
   const readings = isLag ? columns.map(({ toMs, peakLag }) => ({ ms: toMs, value: peakLag }))
     : waitReadings(columns);
-  const most = Math.max(...readings.map(({ value }) => value));
-  const peak = readings.find(({ value }) => value === most);
+  const peak = peakOf(readings);
   if (!peak) return null;
-  const top = Math.max(highest, isLag ? LEAST_LAG : SECOND);
   const base = trackY - 1;
-  /** @type {(reading: Reading) => Point} */
-  const pointOf = ({ ms, value }) =>
-    [Math.round(axis.xOf(ms)), base - Math.max(value, 0) / top * (base - CHART_TOP)];
-  const outline = [{ ms: axis.startMs, value: 0 }, ...readings].map(pointOf);
-  const value = isLag ? commas(most) : waitText(t, most);
+  const scale = { xOf: axis.xOf, base, height: base - CHART_TOP,
+    highest: Math.max(highest, isLag ? LEAST_LAG : SECOND) };
+  const value = isLag ? commas(peak.value) : waitText(t, peak.value);
   return h("g", { "data-chart": chart },
-    path(`M${outline.join("L")}V${base}z`, "indigo-bg"),
-    line(outline, "indigo", 2),
-    captionView(t(`cluster.charts.peak.${chart}`), value, pointOf(peak), width));
+    lineChart(scale, [{ ms: axis.startMs, value: 0 }, ...readings]),
+    captionView(t(`cluster.charts.peak.${chart}`), value, pointOf(scale, peak), width));
 }
 
 /**
@@ -100,7 +96,7 @@ export function lessonFigureView(t, layout, columns, flags) {
   return [
     owners ? ownersView(t, owners, layout.axis, columns.at(-1)?.toMs ?? 0)
       : chartView(t, layout, columns),
-    rect({ x: left - 2, y: trackY - 2, w: right - left + 4, h: 4 }, 2, "hair"),
+    trackView({ left, right, y: trackY }),
     ticksView(t, layout, flags),
     h("g", null, flags.map((flag) => plainFlagView(flag, flagY, trackY))),
   ];

@@ -5,14 +5,16 @@ import { grow, overlap, rightOf } from "../../stage/geometry.js";
 import { DASHED, glyph, label, path } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 import { SECOND, durationText, rounded } from "./axis.js";
+import { lineChart, peakOf, pointOf } from "./line-chart.js";
 
 /** @import { Child } from "../../dom.js" */
-/** @import { Box, Point } from "../../stage/geometry.js" */
+/** @import { Box } from "../../stage/geometry.js" */
 /** @import { Translate } from "../../types.js" */
+/** @import { Axis } from "./axis.js" */
 /** @import { Column } from "./series.js" */
 
 /** @typedef {Column & { left: number, right: number }} Placed */
-/** @typedef {(t: Translate, columns: Placed[], box: Box) => Child} Plot */
+/** @typedef {(t: Translate, columns: Placed[], box: Box, axis: Axis) => Child} Plot */
 
 const TEXT_HEIGHT = 13;
 const VALUE = { colour: "ink", weight: 700 };
@@ -70,19 +72,6 @@ function barOf({ left, right }, part, box) {
 /** @type {(bars: Box[], colour: string) => Child} one element, however many they are */
 const barsView = (bars, colour) => path(bars.filter((bar) => bar.h > 0).map(({ x, y, w, h }) =>
   `M${point(x, y)}l${point(w, 0)} ${point(0, h)} ${point(-w, 0)}z`).join(""), colour);
-
-/**
- * Returns the filled area under a line, and then the line.
- * @param {Point[]} points
- * @param {number} bottom
- */
-export function areaView(points, bottom) {
-  const [first] = points;
-  if (!first) return [];
-  const outline = `M${points.map(([x, y]) => point(x, y)).join("L")}`;
-  return [path(`${outline}V${bottom}H${first[0].toFixed(1)}z`, "indigo-bg"),
-    path(outline, "none", "indigo", { "stroke-width": 2, "stroke-linejoin": "round" })];
-}
 
 /** Writes labels inside a box, where they cover neither a shape nor each other. */
 class Labels {
@@ -199,19 +188,16 @@ function slowest(t, columns, box) {
 }
 
 /** @type {Plot} */
-function lag(_, columns, box) {
-  const most = Math.max(...columns.map((column) => column.peakLag));
-  const peak = columns.find((column) => column.peakLag === most);
+function lag(_, columns, box, { startMs, xOf }) {
+  const readings = columns.map(({ toMs, peakLag }) => ({ ms: toMs, value: peakLag }));
+  const peak = peakOf(readings);
   if (!peak) return null;
-  const bottom = box.y + box.h;
-  const yOf = (/** @type {number} */ value) =>
-    bottom - Math.max(value, 0) / Math.max(most, LEAST_LAG) * (box.h - TEXT_HEIGHT + 4);
-  /** @type {Point[]} */
-  const points = columns.map((column) => [column.right, yOf(column.peakLag)]);
-  return [areaView([[box.x, bottom], ...points], bottom),
-    most > 0 && new Labels(box, []).write(commas(most),
-      (w) => [peak.right - w / 2, peak.right - w - 4, peak.right], yOf(most) - TEXT_HEIGHT - 1,
-      VALUE)];
+  const scale = { xOf, base: box.y + box.h, height: box.h - TEXT_HEIGHT + 4,
+    highest: Math.max(peak.value, LEAST_LAG) };
+  const [x, y] = pointOf(scale, peak);
+  return [lineChart(scale, [{ ms: startMs, value: 0 }, ...readings]),
+    peak.value > 0 && new Labels(box, []).write(commas(peak.value),
+      (w) => [x - w / 2, x - w - 4, x], y - TEXT_HEIGHT - 1, VALUE)];
 }
 
 export const PLOTS = { acknowledged, slowest, lag };

@@ -2,8 +2,8 @@
 
 import { button } from "../../controls.js";
 import { h } from "../../dom.js";
+import { Scrubber } from "../../player/scrubber.js";
 import { Canvas } from "../../stage/canvas.js";
-import { clamp } from "../../stage/geometry.js";
 import { SECOND, durationText } from "./axis.js";
 import { figureView, layoutOf } from "./figure.js";
 import { mainMarks, placeFlags } from "./flags.js";
@@ -26,7 +26,7 @@ import { tableView, totalsView } from "./text.js";
  * @property {number} endMs how far the reader can scrub
  * @property {number} width
  * @property {boolean} [isCompact] with one chart at most
- * @property {boolean} [isLesson] if compact: that chart stands on the scrubber, without totals
+ * @property {boolean} [isRow] if compact: that chart stands on the scrubber, without totals
  * @property {boolean} [isFinished] Run cannot extend the story, so the axis ends where it does
  * @property {Recording[]} [peers] other runs, for which the axes leave room
  * @property {boolean} [isFile] without anything to press
@@ -35,10 +35,9 @@ import { tableView, totalsView } from "./text.js";
  * @property {Child} [buttons]
  */
 
-/** A finger that has moved less than this sideways may be about to scroll the page. */
-const DRAG_FROM = 6;
-
 export class Timeline extends Canvas {
+  #scrubber = new Scrubber();
+
   /**
    * @param {Translate} t
    * @param {() => void} [update] draws again
@@ -49,30 +48,24 @@ export class Timeline extends Canvas {
     this.frame = undefined;
     /** @private */
     this.isText = false;
-    /** @private @type {{ x: number, isDragging: boolean } | null} */
-    this.press = null;
   }
 
   /** @param {Frame} frame */
   view(frame) {
     const { t } = this;
-    const { recording, count, nowMs, endMs, isFile, buttons } = this.frame = frame;
+    const { recording, count, isFile, buttons } = frame;
+    this.frame = frame;
     if (frame.width <= 0) return h("div", { class: "timeline" });
     const { layout, svg, table } = this.picture(frame);
-    const { form, axis, left, trackY, bottom } = layout;
+    const { form, left, trackY, bottom } = layout;
     const totals = recording.stateAt(count).totals.get("all");
-    const presses = (nowMs < endMs ? Math.floor : Math.ceil)((nowMs - axis.startMs) / axis.keyMs);
-    const moveTo = [Math.round(axis.xOf(nowMs) - left), 0]; // so that most frames repaint nothing
     const bar = !isFile && buttons && this.keep("buttons", [buttons],
       () => h("div", { class: "timeline-buttons" }, buttons));
     return h("div", { "class": "timeline", "data-form": form,
       "vars": { left: `${left}px`, track: `${trackY}px`, bottom: `${bottom}px` } }, bar,
-    h("div", { class: "timeline-figure" }, svg, !isFile && [
-      this.keep("controls", [layout, presses, endMs],
-        () => this.controlsView(layout, presses, endMs)),
-      h("div", { class: "timeline-played" }, h("div", { moveTo })),
-      h("div", { class: "timeline-playhead", moveTo }), table]),
-    !frame.isLesson && this.keep("totals", [totals, isFile], () =>
+    h("div", { class: "timeline-figure" },
+      isFile ? svg : [this.#scrubberView(frame, layout, svg), this.#tableButton(layout), table]),
+    !frame.isRow && this.keep("totals", [totals, isFile], () =>
       totalsView(t, totals, isFile ? null : (record) => this.frame?.onRecord?.(record))));
   }
 
@@ -82,7 +75,7 @@ export class Timeline extends Canvas {
    */
   picture(frame) {
     const { t, isText } = this;
-    const { recording, count, nowMs, startMs, isLesson, peers = [] } = frame;
+    const { recording, count, nowMs, startMs, isRow, peers = [] } = frame;
     const series = seriesOf(recording);
     const layout = layoutOf([series, ...peers.map(seriesOf)], frame);
     const { axis, charts, width, height } = layout;
@@ -91,13 +84,13 @@ export class Timeline extends Canvas {
       axis.left, charts[0]];
     const { marks, flags } = this.keep("flags", inputs, () => {
       const shown = series.marks.slice(0, passed).filter(({ timeMs }) => timeMs >= startMs);
-      const flagged = isLesson ? mainMarks(shown, startMs) : shown;
+      const flagged = isRow ? mainMarks(shown, startMs) : shown;
       return { marks: shown, flags: placeFlags(flagged, axis, layout.flagsLeft, width - 4) };
     });
     // The sample of the current second would tell what is still to come.
     const untilMs = nowMs - (nowMs - recording.startMs) % SECOND;
-    const draw = isLesson ? lessonFigureView : figureView;
-    return this.keep("picture", [flags, untilMs, isText, isLesson && layout.highest], () => {
+    const draw = isRow ? lessonFigureView : figureView;
+    return this.keep("picture", [flags, untilMs, isText, isRow && layout.highest], () => {
       const columns = charts[0] ? series.columns(startMs, untilMs, axis.columnMs) : [];
       const words = [t("player.timeline"), ...flags.map(({ mark }) => mark.label),
         ...layout.owners ? describeOwners(t, layout.owners, untilMs) : []];
@@ -108,68 +101,30 @@ export class Timeline extends Canvas {
     });
   }
 
-  /**
-   * The input serves the keyboard and screen readers. The pointer has the whole picture, and
-   * needs no steps.
-   * @private
-   * @param {Layout} layout
-   * @param {number} presses of an arrow key, from the start to the playhead
-   * @param {number} endMs
-   */
-  controlsView(layout, presses, endMs) {
+  /** @type {(frame: Frame, layout: Layout, picture: Child) => Child} */
+  #scrubberView({ nowMs, endMs, onScrub }, { axis, width, trackY, bottom }, picture) {
+    const { t } = this;
+    const { startMs, spanMs, keyMs, left, right } = axis;
+    return this.#scrubber.view({ width, left, right, y: trackY, bottom }, {
+      position: nowMs - startMs,
+      end: endMs - startMs,
+      span: spanMs,
+      step: keyMs,
+      label: t("player.clock"),
+      describe: (ms) => durationText(t, ms, keyMs),
+      onScrub: (ms) => onScrub?.(startMs + ms),
+    }, picture);
+  }
+
+  /** @param {Layout} layout */
+  #tableButton({ charts, form }) {
     const { t, isText } = this;
-    const { startMs, keyMs } = layout.axis;
-    const oninput = (/** @type {any} */ { target }) => this.scrub(startMs + target.value * keyMs);
+    if (charts.length === 0 || form === "lesson") return null;
     const toggle = () => {
       this.isText = !isText;
       this.update();
     };
-    const hasTable = layout.charts.length > 0 && layout.form !== "lesson";
-    return [
-      h("input", { "type": "range", "min": 0, "max": Math.ceil((endMs - startMs) / keyMs),
-        "value": String(presses), oninput, "aria-label": t("player.clock"),
-        "aria-valuetext": durationText(t, Math.min(presses * keyMs, endMs - startMs), keyMs) }),
-      h("div", { class: "timeline-drag", ...this.dragHandlers(layout) }),
-      hasTable && button(t(isText ? "cluster.charts.as-charts" : "cluster.charts.as-text"),
-        toggle, { class: "timeline-toggle" })];
-  }
-
-  /**
-   * @private
-   * @param {Layout} layout
-   * @returns {Record<string, (event: PointerEvent & { currentTarget: Element }) => void>}
-   */
-  dragHandlers({ axis, width }) {
-    const follow = (/** @type {PointerEvent & { currentTarget: Element }} */ event) => {
-      const figure = /** @type {Element} */ (event.currentTarget.parentElement);
-      const box = figure.getBoundingClientRect(); // a slide may be scaled
-      figure.querySelector("input")?.focus({ preventScroll: true });
-      this.scrub(axis.timeAt((event.clientX - box.left) * width / box.width));
-    };
-    return {
-      onpointerdown: (event) => {
-        if (event.button !== 0) return;
-        event.preventDefault();
-        event.currentTarget.setPointerCapture(event.pointerId);
-        this.press = { x: event.clientX, isDragging: event.pointerType === "mouse" };
-        if (this.press.isDragging) follow(event);
-      },
-      onpointermove: (event) => {
-        if (!this.press) return;
-        this.press.isDragging ||= Math.abs(event.clientX - this.press.x) >= DRAG_FROM;
-        if (this.press.isDragging) follow(event);
-      },
-      onpointerup: (event) => this.press && follow(event),
-      onlostpointercapture: () => void (this.press = null),
-    };
-  }
-
-  /**
-   * @private
-   * @param {number} ms
-   */
-  scrub(ms) {
-    const { frame } = this;
-    frame?.onScrub?.(clamp(ms, frame.startMs, frame.endMs));
+    const label = t(isText ? "cluster.charts.as-charts" : "cluster.charts.as-text");
+    return this.keep("toggle", [isText], () => button(label, toggle, { class: "timeline-toggle" }));
   }
 }

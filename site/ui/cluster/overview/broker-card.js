@@ -44,7 +44,7 @@ export const arrowView = (menu) =>
 function buttonOf(scene, id, card) {
   const { t, state, layout } = scene;
   const trouble = troubleOf(scene, id);
-  const hasWord = !layout.isLesson && card.w >= WORD_FROM;
+  const hasWord = !layout.isSimplified && card.w >= WORD_FROM;
   if (state.actors.get(id)?.up !== false || !layout.hasRestart) {
     return { mark: "down", word: hasWord && !trouble ? t("cluster.player.faults") : "" };
   }
@@ -54,7 +54,7 @@ function buttonOf(scene, id, card) {
 
 /** @type {(scene: Scene, id: string, card: Box) => Child} */
 export function brokerView(scene, id, card) {
-  const { t, cast, state, layout: { head, isFolded, isLesson } } = scene;
+  const { t, cast, state, layout: { head, isFolded, isSimplified } } = scene;
   const trouble = troubleOf(scene, id);
   const isDown = state.actors.get(id)?.up === false;
   const troubleColour = isDown ? "cut" : "differs";
@@ -83,7 +83,7 @@ export function brokerView(scene, id, card) {
   // An incident's headers have no buttons, which leaves room for a glyph before the name.
   const hasNameGlyph = scene.hidesCauses && !trouble && !isRoomy && card.w >= WORD_FROM;
   const nameX = hasNameGlyph ? left + 20 : left;
-  const namesNumbers = isRoomy && !isLesson && !isFolded && !trouble;
+  const namesNumbers = isRoomy && !isSimplified && !isFolded && !trouble;
   return h("g", { "data-actor": id, "data-trouble": trouble },
     rect(card, 10, isDown ? "floor" : "sheet", trouble ? colour : "hair", isDown ? DASHED : {}),
     isRoomy && glyph(GLYPHS[trouble], left - 17, middle, 24, colour),

@@ -12,7 +12,7 @@ import { measure } from "../../stage/text.js";
  * @typedef {object} Needs
  * @property {boolean} isKafka
  * @property {boolean} isCompact
- * @property {boolean} isLesson
+ * @property {boolean} isSimplified
  * @property {boolean} hasHarm the picture has a row for lost and failed records
  * @property {boolean} hasRestart
  * @property {number} faults how many buttons a broker has

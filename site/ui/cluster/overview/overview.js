@@ -32,7 +32,7 @@ import { describe, membersOf } from "./words.js";
 /** @typedef {{ disabled: boolean, press(fields?: Record<string, string>): void }} Control */
 /** @typedef {{ get(name: string, fields: Record<string, string>): Control | null }} Controls */
 /**
- * @typedef {StageFrame & { isCompact?: boolean, isLesson?: boolean, isRunning?: boolean,
+ * @typedef {StageFrame & { isCompact?: boolean, isSimplified?: boolean, isRunning?: boolean,
  *   offersRun?: boolean, controls?: Controls, onOpen?: (partition: string) => void }} Frame
  */
 /** @typedef {{ cast: Cast, history: RunHistory }} Run */
@@ -68,24 +68,25 @@ function scalesOf(runs) {
 
 /** @type {typeof arrange} */
 function layoutOf(cast, needs, width, room) {
-  const hasPortraits = needs.isLesson && fitsLesson(cast, needs, width);
+  const hasPortraits = needs.isSimplified && fitsLesson(cast, needs, width);
   return hasPortraits ? arrangeLesson(cast, needs, width, room) : arrange(cast, needs, width, room);
 }
 
 /** @type {(story: Story, frame: Partial<Frame>) => Needs} */
 function needsOf({ cast, isKafka, runs }, frame) {
-  const { controls, isCompact = false, isLesson = false, isFile } = frame;
+  const { controls, isCompact = false, isSimplified = false, isFile } = frame;
   const has = (/** @type {string} */ name) => !isFile && Boolean(controls?.get(name, {}));
   const isAlone = cast.brokers.length === 1;
   const faults = !controls || isFile ? 0
     : slotsOf(controls, cast.nameOf(cast.brokers[0] ?? ""), { isAlone }).length;
   const hasControllerMenu = isKafka && OF_CONTROLLER.some(has);
-  const mayFence = faults > 0 || isLesson && Boolean(frame.offersRun)
+  const mayFence = faults > 0 || isSimplified && Boolean(frame.offersRun)
     || runs.some((run) => run.cast.uses.has("fence-broker"));
   const hasController = hasControllerMenu || cast.uses.has("controller-down")
     || isKafka && !isAlone && (!isCompact || mayFence);
-  return { isKafka, isCompact, isLesson, faults, hasController, hasControllerMenu,
-    hasHarm: isLesson && runs.some(({ history }) => history.hasHarm), hasRestart: has("restart"),
+  return { isKafka, isCompact, isSimplified, faults, hasController, hasControllerMenu,
+    hasHarm: isSimplified && runs.some(({ history }) => history.hasHarm),
+    hasRestart: has("restart"),
     hasLoad: isKafka && has("load"), hasRate: isKafka && has("rate"),
     hasCoordinator: cast.uses.has("coordinators"),
     hasProducerMenu: isKafka && OF_PRODUCER.some(has), hasGroupMenu: isKafka && OF_GROUP.some(has),
@@ -178,7 +179,7 @@ export class Overview extends Canvas {
     const needs = this.needs(story, frame);
     const { zoom, layout } = this.keep("layout", [needs, frame.width, frame.height, frame.isFitted],
       () => {
-        const full = needs.isLesson ? FULL_LESSON_SIZE : FULL_SIZE;
+        const full = needs.isSimplified ? FULL_LESSON_SIZE : FULL_SIZE;
         const { zoom } = zoomFor(frame, (width) => this.height(width, frame), full);
         return { zoom, layout: this.arrange(cast, needs, frame.width / zoom, frame.height / zoom) };
       });

@@ -1,11 +1,12 @@
 // The controls that a scenario offers, and the faults of its brokers and members. The stage draws
-// the faults, and action-bar.js the other controls.
+// the faults, and a playground's bar the other controls.
 
-import { controlOf, hasChoice } from "../control-table.js";
+import { controlOf, hasChoice } from "./control-table.js";
 
-/** @import { ControlState } from "../../runtime/internal.js" */
-/** @import { Fault } from "../stage/stage.js" */
-/** @import { Playground } from "./playground.js" */
+/** @import { ControlState } from "../runtime/internal.js" */
+/** @import { Player } from "./player/player.js" */
+/** @import { ScriptSession } from "./session/session.js" */
+/** @import { Fault } from "./stage/stage.js" */
 
 /**
  * The keys are written out, so that the build can leave the other controls' messages to the bar.
@@ -17,12 +18,36 @@ const FAULT_LABELS = {
 };
 
 export class Actions {
-  /** @param {Playground} playground */
-  constructor(playground) {
-    this.playground = playground;
-    this.t = playground.t;
-    /** @type {string[]} buttons that come first, where a long bar does not fold them away */
-    this.featured = [];
+  #offered;
+  #session;
+  #player;
+  /** @type {string[]} */
+  #featured = [];
+
+  /**
+   * @param {{ controls: string[], menus: string[] }} offered as in a Source
+   * @param {ScriptSession} session
+   * @param {Player} player
+   */
+  constructor(offered, session, player) {
+    this.#offered = offered;
+    this.#session = session;
+    this.#player = player;
+  }
+
+  /** The buttons that come first, where a long bar does not fold them away. */
+  get featured() {
+    return this.#featured;
+  }
+
+  /** @param {string[]} buttons */
+  feature(buttons) {
+    this.#featured = buttons;
+  }
+
+  /** A press adds to the end of the reader's script, and the picture is not of that end. */
+  get isRewound() {
+    return !this.#session.isGuided && !this.#player.isPlaying && !this.#player.isAtEnd;
   }
 
   /**
@@ -30,20 +55,20 @@ export class Actions {
    * @returns {ControlState | undefined}
    */
   get state() {
-    const { answer, shown, isGuided, stepsBegun } = this.playground;
+    const { answer, shown, isGuided, stepsBegun } = this.#session;
     const states = (answer ?? shown)?.controls.states ?? [];
     return (isGuided ? states[stepsBegun] : undefined) ?? states.at(-1);
   }
 
   /** @param {string} control */
   has(control) {
-    return this.playground.controls.includes(control)
+    return this.#offered.controls.includes(control)
       || this.isImplied(control) && hasChoice(this.state, control);
   }
 
   /** @param {string} menu */
   isImplied(menu) {
-    return this.playground.source?.menus.includes(menu) ?? false;
+    return this.#offered.menus.includes(menu);
   }
 
   /**
@@ -57,25 +82,24 @@ export class Actions {
     const member = consumers.find((each) => each.actor === actor && each.isMember);
     const target = broker ?? member;
     if (!target) return [];
-    // A press adds to the end of the reader's script, where the picture may be another one.
-    const { player, isGuided } = this.playground;
-    const isRewound = !isGuided && !player.isPlaying && !player.isAtEnd;
+    const { isRewound } = this;
+    const { t, isTimed } = this.#player;
     /** @type {(name: string, ...controls: string[]) => Fault[]} in order of preference */
     const fault = (name, ...controls) => {
       const control = controls.find((each) => this.has(each));
       if (!control) return [];
       const isReboot = control === "restart" && broker?.up;
-      const label = this.t(isReboot ? "play.reboot" : FAULT_LABELS[control] ?? "");
+      const label = t(isReboot ? "play.reboot" : FAULT_LABELS[control] ?? "");
       return [{ name, label,
         icon: controlOf(control).icon, disabled: isRewound || !target.ready.includes(control),
-        press: () => this.playground.presses.add({ edit: "button", name: control,
+        press: () => this.#session.press({ edit: "button", name: control,
           [broker ? "broker" : "member"]: target.name }) }];
     };
     const pause = member?.frozen ? ["thaw", "freeze"] : ["freeze", "thaw"];
     if (!broker) return fault("freeze", ...pause);
     const power = broker.up ? ["crash", "restart"] : ["restart", "crash"];
     const link = broker.isolated || broker.isSlow ? ["heal", "isolate"] : ["isolate", "heal"];
-    const elect = player.isTimed ? [] : fault("elect", "elect");
+    const elect = isTimed ? [] : fault("elect", "elect");
     // A lone broker has no other to be cut off from, or to follow.
     return [...fault("power", ...power),
       ...brokers.length > 1 ? [...fault("link", ...link), ...elect] : []];

@@ -1,0 +1,83 @@
+// What a progress file says about each page of the course. It needs no DOM.
+
+import { parseElementKey } from "../../ui/saved/course-work.js";
+import { othersKey } from "../../ui/saved/keys.js";
+import {
+  distinct, parseAttempt, parseHelp, parseOthers,
+} from "../../ui/saved/records.js";
+import { isRightGuess } from "../predict.js";
+
+/** @import { CourseWork } from "../../ui/saved/course-work.js" */
+/** @import { Prediction } from "../../ui/saved/records.js" */
+/** @import { SyllabusPage } from "../../ui/types.js" */
+
+/** @typedef {ReturnType<typeof summaryOf>} PageSummary */
+
+/**
+ * Returns how many of some answers belong to a page, and how many of those are right.
+ * @type {(page: SyllabusPage, all: [string, number | Prediction][]) =>
+ *   { count: number, right: number }}
+ */
+function scoreOf({ name, rightAnswers }, all) {
+  const marks = all.flatMap(([id, answer]) => {
+    if (typeof answer !== "number") return id.startsWith(`${name}#`) ? isRightGuess(answer) : [];
+    return answer >= 0 && Object.hasOwn(rightAnswers, id) ? answer === rightAnswers[id] : [];
+  });
+  return { count: marks.length, right: marks.filter(Boolean).length };
+}
+
+/**
+ * Writes a fix as the lines that it changes. A choice is stored as a list of those.
+ * @param {string[]} fix
+ */
+const fixText = (fix) => fix.flatMap(parseOthers).filter(Boolean).join("\n");
+
+/**
+ * @param {SyllabusPage} page
+ * @param {CourseWork} work
+ */
+function summaryOf(page, { progress, elements }) {
+  const entries = Object.entries(elements).filter(([key]) => key.startsWith(`${page.name} `))
+    .map(([key, text]) => ({ key, text, ...parseElementKey(key) }));
+  const textsOf = (/** @type {string} */ kind) =>
+    entries.filter((entry) => entry.kind === kind).map(({ text }) => text);
+  const otherScripts = entries.filter(({ key, element = "" }) => key === othersKey(element))
+    .flatMap(({ text }) => parseOthers(text));
+  const help = textsOf("help").map(parseHelp);
+  const attempts = textsOf("attempt").map(parseAttempt);
+  const fixes = attempts.flatMap(({ fix, otherFixes }) => [fix, ...otherFixes]).map(fixText);
+  const { answers, guesses, otherAnswers } = progress;
+  return {
+    page,
+    isSolved: progress.solved.includes(page.name),
+    hasElementWork: entries.length > 0,
+    answers: scoreOf(page, [...Object.entries(answers), ...Object.entries(guesses)]),
+    otherAnswers: scoreOf(page, otherAnswers),
+    hints: help.reduce((most, { hintsOpened }) => Math.max(most, hintsOpened), 0),
+    sawSolution: help.some(({ solutionShown }) => solutionShown),
+    replays: attempts.reduce((sum, { replays }) => sum + replays, 0),
+    texts: distinct([...textsOf("script"), ...textsOf("version"), ...otherScripts, ...fixes])
+      .filter(Boolean),
+  };
+}
+
+/**
+ * @param {SyllabusPage[]} syllabus
+ * @param {CourseWork} work
+ */
+export function summarize(syllabus, work) {
+  const all = syllabus.map((page) => summaryOf(page, work));
+  const solvedOf = (/** @type {SyllabusPage["kind"]} */ kind) => {
+    const ofKind = all.filter(({ page }) => page.kind === kind);
+    return { done: ofKind.filter(({ isSolved }) => isSolved).length, all: ofKind.length };
+  };
+  const unknown = new Set([...work.progress.solved,
+    ...Object.keys(work.elements).map((key) => parseElementKey(key)?.page)]);
+  for (const { name } of syllabus) unknown.delete(name);
+  return {
+    lessons: solvedOf("lesson"),
+    incidents: solvedOf("incident"),
+    pages: all.filter((each) => each.isSolved || each.hasElementWork || each.answers.count > 0),
+    unknownPages: unknown.size,
+  };
+}

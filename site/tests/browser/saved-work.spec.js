@@ -1,0 +1,94 @@
+// A reader's work in two tabs, in storage that is full, and in an iframe.
+
+import { expect } from "@playwright/test";
+
+import { openChapter } from "../support/chapter.js";
+import { replayWith } from "../support/compat.js";
+import { test } from "../support/fixture.js";
+import { EXAMPLE } from "../support/incident.js";
+import { text } from "../support/messages.js";
+import { openLesson, playgroundOf } from "../support/playground.js";
+
+const FIX = [{ label: "Mailers", to: "2" }];
+const notSavedIn = (root) =>
+  root.getByRole("alert").filter({ hasText: text("en", "play.not-saved") });
+
+const fillStorage = (page) => page.addInitScript(() => {
+  window.Storage.prototype.setItem = () => {
+    throw new DOMException("full", "QuotaExceededError");
+  };
+});
+
+test("a solved incident outlives a second tab and a reworded goal @smoke",
+  async ({ page, site, context }) => {
+    const second = await openLesson({ page: await context.newPage(), site }, EXAMPLE);
+    await second.element.getByRole("slider").waitFor();
+    const { element } = await openLesson({ page, site }, EXAMPLE);
+    await replayWith(element, FIX);
+    await expect(element).toHaveJSProperty("state", "solved");
+    await second.element.getByRole("button", { name: /^Hint/ }).click();
+
+    await openLesson({ page, site }, EXAMPLE.replace(/(expect.*# )/, "$1Reworded: "));
+    await expect(element.getByRole("listitem").filter({ hasText: "Reworded" })).toBeVisible();
+    await expect.poll(() => element.evaluate(({ result }) => [result?.state, result?.lesson]))
+      .toMatchObject(["solved", { replays: 1, hintsOpened: 1 }]);
+  });
+
+test("the script of another tab is offered, and switching keeps both",
+  async ({ page, site, context }) => {
+    const html = '<klog-playground id="free" script="send tea"></klog-playground>';
+    const first = await openLesson({ page, site }, html);
+    await first.script.waitFor();
+    const second = await openLesson({ page: await context.newPage(), site }, html);
+    await second.script.fill("send soup\n");
+    await page.waitForFunction(() => localStorage.length > 0);
+    await first.script.fill("send rice\n");
+    await page.reload();
+    const others = page.getByText(text("en", "play.others", { count: 1 }));
+    await others.click();
+    for (const script of ["send soup\n", "send rice\n"]) {
+      await first.button("play.others.open").click();
+      await expect(first.script).toHaveValue(script);
+    }
+    await first.button("play.others.delete").click();
+    await expect(others).toHaveCount(0);
+  });
+
+test("an incident says once that it was not saved", async ({ page, site }) => {
+  await fillStorage(page);
+  const { element } = await openLesson({ page, site }, EXAMPLE);
+  await element.getByRole("slider").waitFor();
+  await expect(notSavedIn(element)).toHaveCount(0);
+  await replayWith(element, FIX);
+  await expect(element).toHaveJSProperty("state", "solved");
+  await expect(notSavedIn(element)).toBeInViewport();
+});
+
+test("a failed save is reported at its question or exercise", async ({ page, site }) => {
+  await fillStorage(page);
+  const chapter = await openChapter({ page, site }, "en");
+  await chapter.quiz().radios.first().check();
+  await chapter.quiz().check.click();
+  await expect(notSavedIn(chapter.quiz().region)).toBeVisible();
+  await expect(notSavedIn(page)).toHaveCount(1);
+  const { element, press } = playgroundOf(page.locator("#playground-exercise-produce"));
+  await press("send");
+  await expect(notSavedIn(element)).toBeInViewport();
+});
+
+test("a page of the course in an iframe posts its results", async ({ page, site }) => {
+  const body = Buffer.from(`<script>
+    window.heard = [];
+    addEventListener("message", ({ data }) => heard.push(data));
+  </script><iframe src="/en/on-call-charged-twice.html" width="1200" height="700"></iframe>`);
+  site.spoil(/teacher/, () => ({ status: 200, body, headers: { "content-type": "text/html" } }));
+  await page.goto(`${site.url}teacher.html`);
+  const frame = page.frameLocator("iframe");
+  await frame.getByRole("combobox", { name: "max.poll.records" }).selectOption({ label: "10" });
+  await playgroundOf(frame.locator("klog-playground")).button("incident.replay").click();
+  const about = { page: "on-call-charged-twice", id: "charged-twice",
+    lesson: expect.objectContaining({ replays: 1 }) };
+  await expect.poll(() => page.evaluate(() => window.heard)).toEqual([
+    { type: "klog-lesson", ...about }, { type: "klog-result", state: "solved", ...about }]);
+  await expect(frame.getByRole("contentinfo")).toContainText(text("en", "progress.framed"));
+});

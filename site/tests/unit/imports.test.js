@@ -1,0 +1,66 @@
+// Which part of the page may import which. See "The page" in site/docs/architecture.md.
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { posix } from "node:path";
+import { test } from "node:test";
+
+const site = new URL("../../", import.meta.url);
+const WIDGETS = ["playground", "incident", "showcase", "demo"];
+const COMMENT = /\/\*[^]*?\*\//g;
+
+const sources = new Map(["ui/", "js/", "embed/", "runtime/"]
+  .flatMap((folder) =>
+    readdirSync(new URL(folder, site), { recursive: true }).map((name) => folder + name))
+  .filter((file) => /\.(m?js|ts)$/.test(file) && !file.includes("/examples/"))
+  .map((file) => [file, readFileSync(new URL(file, site), "utf8")]));
+
+const importsIn = (file, text) => [...text.matchAll(/(?:from |import[ (])"(\.[^"]+)"/g)]
+  .map(([, path]) => posix.join(posix.dirname(file), path));
+
+/** Returns each import, types included, that leads from some files to some others. */
+const importsBetween = (from, to) => [...sources].filter(([file]) => from.test(file))
+  .flatMap(([file, text]) => importsIn(file, text).filter((target) => to.test(target))
+    .map((target) => `${file} → ${target}`));
+
+test("no module imports itself, not even through import()", () => {
+  const checked = new Set();
+  const visit = (file, path) => {
+    assert.ok(!path.includes(file), [...path, file].join(" → "));
+    if (checked.has(file)) return;
+    const code = sources.get(file)?.replace(COMMENT, "") ?? "";
+    for (const target of importsIn(file, code)) visit(target, [...path, file]);
+    checked.add(file);
+  };
+  for (const file of sources.keys()) visit(file, []);
+  assert.ok(checked.has("ui/css/views.css"), "it follows imports");
+});
+
+for (const widget of WIDGETS) {
+  test(`only the lists of views know the ${widget}`, () => {
+    const outside = new RegExp(`^ui/(?!${widget}/|(cluster-)?views\\.js)`);
+    // The embed code writes an incident's markup.
+    assert.deepEqual(importsBetween(outside, new RegExp(`^ui/${widget}/(?!markup)`)), []);
+    const itself = new RegExp(`^ui/${widget}/${widget}\\.js`);
+    assert.deepEqual(importsBetween(/^ui\/(?!.*views\.js)/, itself), []);
+  });
+}
+
+test("a session knows no DOM and no player", () => {
+  const drawing = /^ui\/(dom\.js|controls\.js|player|stage|cluster|guide)/;
+  assert.deepEqual(importsBetween(/^ui\/(session\/|incident\/session)/, drawing), []);
+});
+
+test("the player knows no session, lesson or cluster", () => {
+  assert.deepEqual(importsBetween(/^ui\/player\//, /^ui\/(session|guide|source|cluster)\//), []);
+});
+
+test("saved work knows nothing else, and alone uses the store", () => {
+  assert.deepEqual(importsBetween(/^ui\/saved\//, /^(?!ui\/saved\/|ui\/checksum)/), []);
+  assert.deepEqual(importsBetween(/^(?!ui\/saved\/)/, /^ui\/saved\/storage/), []);
+});
+
+test("nothing inherits from a widget, a session or the player", () => {
+  const inherits = /extends (Playground|Incident|Showcase|Demo|Player|\w+Session)\b/;
+  assert.deepEqual([...sources.keys()].filter((file) => inherits.test(sources.get(file))), []);
+});

@@ -1,0 +1,197 @@
+// The one owner of an incident's runs. The script stays the author's: the reader picks changes, and
+// the engine applies them, replays the script and judges the result. It knows no DOM and no player.
+
+import { klogError } from "../../runtime/error.js";
+import { IDLE } from "../controller.js";
+import { translator } from "../i18n.js";
+import { resultOf } from "../session/runs.js";
+import { areSameChoices } from "./attempt.js";
+import { replayRequest } from "./markup.js";
+import { callReplay } from "./replay.js";
+
+/** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
+/** @import { Call, Context, Outcome, RecordedRun } from "../types.js" */
+/** @import { Attempt } from "./attempt.js" */
+/** @import { Choice, IncidentSource } from "./markup.js" */
+
+/** @typedef {{ chosen: Choice[], answer: PlaygroundAnswer }} Replay */
+/**
+ * @typedef {object} Options
+ * @property {Pick<Context, "engine" | "controller" | "lang" | "run">} context
+ * @property {{ script: string, goal: string }} lesson
+ * @property {IncidentSource} markup
+ * @property {Attempt} attempt
+ * @property {(run: RecordedRun, atMs?: number) => void} onShow without a time, the playhead stays
+ */
+
+export class IncidentSession {
+  #options;
+  #t;
+  /** @type {RecordedRun | null} */
+  #original = null;
+  /** @type {RecordedRun | null} */
+  #shown = null;
+  /** @type {Replay | null} */
+  #lastReplay = null;
+  /** @type {Replay | null} the last that met the goal */
+  #solvingReplay = null;
+  /** @type {number | null} */
+  #percent = null;
+  /** @type {Choice[] | null} a saved fix, which the next run judges in place of the selection */
+  #resumed = null;
+  #outcome = IDLE;
+
+  /** @param {Options} options */
+  constructor(options) {
+    this.#options = options;
+    this.#t = translator(options.context.lang);
+  }
+
+  /** The run without any change. */
+  get original() {
+    return this.#original;
+  }
+
+  get shown() {
+    return this.#shown;
+  }
+
+  get lastReplay() {
+    return this.#lastReplay;
+  }
+
+  /** The progress of the replay that the engine is computing. */
+  get percent() {
+    return this.#percent;
+  }
+
+  /** The last replay has met the goal. */
+  get isSolved() {
+    return this.#lastReplay !== null && this.#lastReplay === this.#solvingReplay;
+  }
+
+  /** The saved fix that the engine has yet to judge on this visit. */
+  get unjudgedFix() {
+    return this.#solvingReplay ? undefined : this.#options.attempt.fixes[0];
+  }
+
+  /** Shows the alert. If the reader has solved the incident before, the engine judges that fix. */
+  open() {
+    if (this.unjudgedFix) return this.resume(this.unjudgedFix);
+    return this.#options.context.controller.run(async (call) => {
+      if (!this.#original) this.takeOriginal(await this.#compute([], call));
+      return this.#outcome;
+    });
+  }
+
+  /**
+   * Returns to the debrief of a fix that has worked. This does not count as a replay.
+   * @param {Choice[]} fix
+   */
+  async resume(fix) {
+    this.#resumed = fix;
+    const result = await this.#options.context.run();
+    if (this.#resumed === fix) this.#resumed = null; // The run may have been cancelled.
+    return result;
+  }
+
+  /**
+   * Replays the incident with the selected changes. Without any, it shows the original's alert.
+   * @param {Call} call
+   */
+  async run(call) {
+    const { attempt } = this.#options;
+    const resumed = this.#resumed;
+    const solving = this.#solvingReplay;
+    const chosen = resumed ?? attempt.chosen;
+    this.#resumed = null;
+    if (chosen.length > 0 && !this.#original) this.takeOriginal(await this.#compute([], call));
+    const isKnown = resumed && solving && areSameChoices(resumed, solving.chosen);
+    const answer = isKnown ? solving.answer : await this.#compute(chosen, call);
+
+    if (chosen.length === 0) {
+      this.takeOriginal(answer);
+      this.#showAlert();
+    } else {
+      if (!resumed) attempt.countReplay();
+      this.#takeReplay({ chosen, answer });
+    }
+    this.#outcome = this.#verdict();
+    return { ...resultOf(answer), ...this.#outcome };
+  }
+
+  /**
+   * The build's recorded run and the engine's are the same, so the first to arrive stays.
+   * @param {RecordedRun} run
+   */
+  takeOriginal(run) {
+    if (this.#original) return;
+    this.#original = run;
+    this.#showAlert();
+  }
+
+  /** @type {Options["onShow"]} */
+  show(run, atMs) {
+    this.#shown = run;
+    this.#options.onShow(run, atMs);
+  }
+
+  /** Leaves the debrief for the original incident, and puts the fix's changes back. */
+  tryAnother() {
+    const { attempt } = this.#options;
+    if (attempt.fixes.some((fix) => areSameChoices(fix, attempt.chosen))) attempt.putAllBack();
+    this.#showAlert();
+  }
+
+  reset() {
+    this.#options.attempt.reset();
+    this.#solvingReplay = null;
+    this.#outcome = IDLE;
+    this.#showAlert();
+  }
+
+  /** @returns {Outcome} */
+  #verdict() {
+    if (this.isSolved) return { state: "solved", words: this.#t("play.solved") };
+    const key = this.#lastReplay ? "incident.unsolved" : "incident.unchanged";
+    return { state: "own", words: this.#t(key) };
+  }
+
+  /**
+   * Errors: a KlogError if the script cannot run. The engine's reason may quote the script, which
+   * would give the cause away, so only the console gets it.
+   * @type {(chosen: Choice[], call: Call) => Promise<PlaygroundAnswer>}
+   */
+  async #compute(chosen, call) {
+    const { lesson, markup, context: { engine, controller, lang } } = this.#options;
+    const isOriginal = chosen.length === 0;
+    const request = replayRequest(markup, lesson.goal, chosen, lang);
+    const onPercent = (/** @type {number} */ percent) => {
+      this.#percent = percent;
+      const key = isOriginal ? "incident.opening" : "incident.replaying";
+      controller.set("running", this.#t(key, { percent }));
+    };
+    try {
+      const reply = await callReplay(engine, lesson.script, request, { ...call, onPercent });
+      if (!("refusal" in reply) && reply.incident) return reply;
+      console.warn("kaen-log:", "refusal" in reply ? reply.refusal : reply.errors);
+      const key = isOriginal ? "incident.cannot-open" : "incident.cannot-replay";
+      throw klogError("usage", this.#t(key), {}, "script");
+    } finally {
+      this.#percent = null;
+    }
+  }
+
+  /** @param {Replay} replay */
+  #takeReplay(replay) {
+    this.#lastReplay = replay;
+    if (replay.answer.goal?.holds) this.#solvingReplay = replay;
+    this.#options.attempt.keepVerdict(replay.chosen, this.isSolved);
+    this.show(replay.answer, Infinity);
+  }
+
+  #showAlert() {
+    this.#lastReplay = null;
+    if (this.#original) this.show(this.#original, this.#original.incident?.alertMs ?? 0);
+  }
+}

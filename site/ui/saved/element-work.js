@@ -1,0 +1,123 @@
+// What the reader has done in one element: a script, guesses, hints, or an attempt at an incident.
+
+import { checksum } from "../checksum.js";
+import { attemptKey, elementKey, guessKey, helpKey, stampKey } from "./keys.js";
+import { addHelp, parseAttempt, parseHelp } from "./records.js";
+import { SavedScript } from "./script.js";
+import { browserStore } from "./storage.js";
+
+/** @import { AttemptRecord, HelpRecord } from "./records.js" */
+/** @import { Store } from "./storage.js" */
+
+/** @typedef {{ script: string, goal: string, controls: string[], views: string[] }} Lesson */
+/**
+ * @typedef {object} Address
+ * @property {string} path of the page
+ * @property {string} id of the element, or ""
+ * @property {string} route of a router that keeps its pages in the fragment, or ""
+ * @property {boolean} isCourse
+ */
+/** @typedef {{ key: string, version: string }} Identity */
+
+/**
+ * @param {{ id: string }} host
+ * @param {{ scope: string } | null} course
+ * @returns {Address}
+ */
+export function addressOf({ id }, course) {
+  if (course) return { id, path: course.scope, route: "", isCourse: true };
+  const route = /^#!?\/[^?#]*/.exec(location.hash)?.[0] ?? "";
+  return { id, path: location.pathname, route, isCourse: false };
+}
+
+/** @type {(address: Address, lesson: Lesson) => Identity} */
+function identityOf({ path, id, isCourse }, { script, goal, controls, views }) {
+  const name = id || checksum(JSON.stringify({ script, goal, expected: null, controls, views }));
+  return { key: elementKey(path, name), version: checksum(isCourse ? script : script + goal) };
+}
+
+/**
+ * A goal's comments are its labels and its feedback, and rewording them makes no new lesson. This
+ * may also cut a quoted "#", which is harmless: saved work is always judged again.
+ * @param {string} goal
+ */
+const withoutComments = (goal) => goal.replace(/(^|[ \t]+)#.*/gm, "");
+
+/**
+ * Up to format version 5, an identity included the goal's comments. This moves such work.
+ * @type {(store: Store, from: Identity, to: Identity) => void}
+ */
+function migrate(store, from, to) {
+  /** @type {Map<string, string | null>} */
+  const entries = new Map();
+  for (const key of [from.key, ...store.keys(`${from.key} `)]) {
+    const target = to.key + key.slice(from.key.length).replace(from.version, to.version);
+    const text = store.read(key);
+    if (text === null || target !== key && store.read(target) !== null) continue;
+    const moved = key === stampKey(from.key) ? text.replace(from.version, to.version) : text;
+    entries.set(key, null).set(target, moved);
+  }
+  store.keepAll(entries);
+}
+
+export class ElementWork {
+  #store;
+  #key;
+  #version;
+
+  /**
+   * @param {Address} address
+   * @param {Lesson} lesson
+   */
+  constructor(address, lesson, store = browserStore) {
+    const identity = identityOf(address, { ...lesson, goal: withoutComments(lesson.goal) });
+    const former = identityOf(address, lesson);
+    if (former.key !== identity.key || former.version !== identity.version) {
+      migrate(store, former, identity);
+    }
+    this.#store = store;
+    this.#key = identity.key;
+    this.#version = identity.version;
+    /** @readonly */
+    this.script = new SavedScript(store, { ...identity, route: address.route });
+  }
+
+  /** A save has failed, so a reload would lose some of this work. */
+  get isUnsaved() {
+    return this.#store.hasUnsaved(this.#key);
+  }
+
+  /** A solved script outlives a reload, and so must the help that led to it. */
+  get help() {
+    return parseHelp(this.#store.read(helpKey(this.#key, this.#version)));
+  }
+
+  /** @param {HelpRecord} help */
+  addHelp(help) {
+    this.#store.update(helpKey(this.#key, this.#version), (text) => addHelp(text, help));
+  }
+
+  get attempt() {
+    return parseAttempt(this.#store.read(attemptKey(this.#key, this.#version)));
+  }
+
+  /** @param {(stored: AttemptRecord) => Partial<AttemptRecord>} change */
+  updateAttempt(change) {
+    this.#store.update(attemptKey(this.#key, this.#version), (text) => {
+      const stored = parseAttempt(text);
+      const changed = JSON.stringify({ ...stored, ...change(stored) });
+      return changed === JSON.stringify(stored) ? text : changed;
+    });
+  }
+
+  /** @param {string} id of a question */
+  guess(id) {
+    const text = this.#store.read(guessKey(this.#key, id));
+    return text === null ? null : Number(text);
+  }
+
+  /** @type {(id: string, choice: number) => void} */
+  keepGuess(id, choice) {
+    this.#store.write(guessKey(this.#key, id), String(choice));
+  }
+}

@@ -1,0 +1,43 @@
+// Every key in local storage. Released keys must keep opening.
+
+/**
+ * The answers and the solved lessons of one copy of the course.
+ * @param {string} root its path on its origin
+ */
+export const progressKey = (root) => `kaen-log ${root}`;
+
+/**
+ * The start of the keys of a page's elements, or those of all pages in a folder.
+ * @param {string} path
+ */
+export const elementsPrefix = (path) => `kaen-log playground ${path}`;
+
+/**
+ * The reader's script in an element. The element's other keys begin with this one.
+ * @type {(path: string, name: string) => string}
+ */
+export const elementKey = (path, name) => `${elementsPrefix(path)} ${name}`;
+
+/** @type {(element: string, mode: string) => string} the playground page's script for a mode */
+export const modeKey = (element, mode) => `${element} ${mode}`;
+
+/** @type {(script: string) => string} "VERSION ROUTE" of the lesson that a script belongs to */
+export const stampKey = (script) => `${script} for`;
+
+/** @type {(script: string, version: string) => string} the script for another version */
+export const versionKey = (script, version) => `${script} ${version}`;
+
+/** @type {(key: string) => string} a list of the values that another tab or a file had */
+export const othersKey = (key) => `${key} others`;
+
+/** @type {(element: string, version: string) => string} */
+export const helpKey = (element, version) => `${element} help ${version}`;
+
+/** @type {(element: string, version: string) => string} */
+export const attemptKey = (element, version) => `${element} incident ${version}`;
+
+/** @type {(element: string, id: string) => string} */
+export const guessKey = (element, id) => `${element} guess ${id}`;
+
+/** @type {(name: string, root?: string) => string} without a root, the whole origin shares it */
+export const preferenceKey = (name, root) => root ? `kaen-log ${name} ${root}` : `kaen-log ${name}`;
