@@ -88,7 +88,7 @@ export function enablePrediction(element, { t, progress, name, session, download
         button(t("predict.run"), run, { class: "primary", disabled: task.state === "running" })),
       h("p", { id: `${element.id}-problem`, class: "alert", hidden: !problem }, problem),
       statusLine(task, downloadHint()),
-      progress.isUnsaved(id) && notSavedView(t),
+      progress.isUnsaved(id) && notSavedView(t, { inCourse: true }),
     ];
   });
   const { state, words } = saved ? verdict(saved.guess, saved.value)

@@ -53,7 +53,7 @@ export function enableQuiz(element, { t, progress, name }) {
         isChecked ? [h("p", { class: "quiz-mark" },
           t(!answer ? "quiz.choose" : isRight ? "quiz.right" : "quiz.wrong")),
         answer && copy("div", find(answer, ".quiz-feedback"))] : []),
-      progress.isUnsaved(id) && notSavedView(t),
+      progress.isUnsaved(id) && notSavedView(t, { inCourse: true }),
     ];
   });
   update();

@@ -131,6 +131,7 @@ export const failureView = ({ state, alert }) => state === "failed" && alert
 /**
  * Says that a save has failed.
  * @param {import("./types.js").Translate} t
+ * @param {{ inCourse: boolean }} place only the course can save a progress file
  */
-export const notSavedView = (t) =>
-  h("p", { class: "alert not-saved", role: "alert" }, t("play.not-saved"));
+export const notSavedView = (t, { inCourse }) => h("p", { class: "alert not-saved", role: "alert" },
+  t("play.not-saved"), inCourse && ` ${t("play.save-file")}`);

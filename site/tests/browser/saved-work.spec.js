@@ -3,11 +3,11 @@
 import { expect } from "@playwright/test";
 
 import { openChapter } from "../support/chapter.js";
-import { replayWith } from "../support/compat.js";
+import { replayWith, restoreStorage } from "../support/compat.js";
 import { test } from "../support/fixture.js";
 import { EXAMPLE } from "../support/incident.js";
 import { text } from "../support/messages.js";
-import { openLesson, playgroundOf } from "../support/playground.js";
+import { openLesson, openPlayground, playgroundOf } from "../support/playground.js";
 
 const FIX = [{ label: "Mailers", to: "2" }];
 const notSavedIn = (root) =>
@@ -53,6 +53,20 @@ test("the script of another tab is offered, and switching keeps both",
     await first.button("play.others.delete").click();
     await expect(others).toHaveCount(0);
   });
+
+test("switching to a script of the other mode keeps that mode's script", async ({ page, site }) => {
+  const key = "kaen-log playground /playground playground-full";
+  await restoreStorage({ page, site }, {
+    [key]: "send tea\n",
+    [`${key} kafka`]: "config mode=kafka\nsend mine\n",
+    [`${key} others`]: JSON.stringify(["config mode=kafka\nsend theirs\n"]),
+  });
+  const { script, button } = await openPlayground(page, `${site.url}en/playground.html`);
+  await page.getByText(text("en", "play.others", { count: 1 })).click();
+  await button("play.others.open").click();
+  await expect(script).toHaveValue(/theirs/);
+  await expect(page.locator(".other-scripts pre")).toHaveText([/tea/, /mine/]);
+});
 
 test("an incident says once that it was not saved", async ({ page, site }) => {
   await fillStorage(page);

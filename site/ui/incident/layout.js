@@ -173,7 +173,8 @@ export class IncidentLayout {
   }
 
   #saveWarning() {
-    return this.#parts.work.isUnsaved && notSavedView(this.#parts.t);
+    const { t, context, work } = this.#parts;
+    return work.isUnsaved && notSavedView(t, { inCourse: context.course !== null });
   }
 
   /** A verdict shows only while its changes are the selected ones. */

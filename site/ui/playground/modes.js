@@ -15,6 +15,7 @@ export class Modes {
   #scripts;
   /** @type {Mode | null} */
   #current = null;
+  #keepsReplaced = false;
 
   /**
    * @param {ScriptSession} session
@@ -59,6 +60,14 @@ export class Modes {
     if (script !== this.#scripts[this.#current]) this.#keep();
   }
 
+  /**
+   * A script from another tab or a file is about to open. Only its run tells which mode's script it
+   * replaces, and that one must join the reader's others.
+   */
+  keepNextReplaced() {
+    this.#keepsReplaced = true;
+  }
+
   toggle() {
     this.#keep(); // also a script with a typo, or one that another tab has replaced
     this.#current = this.other;
@@ -79,6 +88,10 @@ export class Modes {
     // A link's script is not saved until the reader changes it.
     const isReaders = script === (this.#saved.text ?? this.#starts.kafka);
     const isUntouched = script === this.start && store.text === null;
-    if (isReaders && !isUntouched) store.save(script);
+    if (!isReaders || isUntouched) return;
+    const replaced = store.text;
+    store.save(script);
+    if (this.#keepsReplaced && replaced) store.addOther(replaced);
+    this.#keepsReplaced = false;
   }
 }

@@ -150,8 +150,9 @@ export class Panels {
   }
 
   #notSavedView() {
-    const { t, work, guide } = this.parts;
-    return (work.isUnsaved || guide?.hasUnsavedGuess) && notSavedView(t);
+    const { t, context, work, guide } = this.parts;
+    return (work.isUnsaved || guide?.hasUnsavedGuess)
+      && notSavedView(t, { inCourse: context.course !== null });
   }
 
   examples() {

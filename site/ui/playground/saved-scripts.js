@@ -14,6 +14,7 @@ export class SavedScripts {
   /** It opened with the reader's saved script, and has not been reset since. */
   #isResumed;
   #othersPanel;
+  #onSwitch = () => {};
 
   /** @param {Uses<"t" | "context" | "source" | "work">} parts */
   constructor(parts) {
@@ -24,6 +25,11 @@ export class SavedScripts {
     this.#earlier = saved.earlier;
     this.#isResumed = this.opening !== source.script;
     this.#othersPanel = new Disclosure(context.update);
+  }
+
+  /** @param {() => void} listener called before the reader switches to another script */
+  onSwitch(listener) {
+    this.#onSwitch = listener;
   }
 
   noteReset() {
@@ -68,6 +74,7 @@ export class SavedScripts {
     if (others.length === 0) return null;
     const swap = (/** @type {string} */ script) => {
       const replaced = saved.text;
+      this.#onSwitch();
       void session.edit(this.#withCurrentSetup(script));
       saved.removeOther(script);
       if (replaced !== null) saved.addOther(replaced);

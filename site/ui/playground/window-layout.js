@@ -27,9 +27,10 @@ export class WindowLayout {
 
   /** @param {Panels} panels */
   constructor(panels) {
-    const { session, work, source } = panels.parts;
+    const { session, work, source, savedScripts } = panels.parts;
     this.#panels = panels;
     this.#modes = new Modes(session, work.script, source.script);
+    savedScripts.onSwitch(() => this.#modes.keepNextReplaced());
   }
 
   render() {
