@@ -43,9 +43,15 @@ test("four workers, one and none give the same answer, from one download",
     expect([...answers]).toEqual([expect.stringMatching(/^Yes/)]);
   });
 
-test("no other page loads the readers", () => {
-  expect(pages.filter(({ html }) => html.includes("assets/audit.")).map(({ file }) => file).sort())
+test("no other page loads the readers", async ({ page, site }) => {
+  // Every page names that module for a saved course, which has no other.
+  const loadsThem = ({ html }) => /(?<!data-saved-wasm=")assets\/audit\./.test(html);
+  expect(pages.filter(loadsThem).map(({ file }) => file).sort())
     .toEqual(["check.html", "en/check.html"]);
+
+  await page.goto(`${site.url}en/primer.html`);
+  const { state } = await page.locator("klog-playground").first().evaluate((host) => host.run());
+  expect([state, site.requests.filter((path) => path.includes("audit"))]).toEqual(["same", []]);
 });
 
 withSaving("it works in the saved course", async ({ page, server }) => {
