@@ -1,6 +1,6 @@
 // Answers a page's request from the cache of the build that the page is of.
 
-import { addressOf, cacheName, course, openCache, ownCaches, self, wantedFiles } from "./course.js";
+import { addressOf, cacheName, course, ownCaches, readCache, self, wantedFiles } from "./course.js";
 import { buildOf, noteForeign } from "./clients.js";
 import { unsavedFile, unsavedPage } from "./unsaved.js";
 
@@ -76,11 +76,10 @@ function pageAt(path) {
  */
 async function find(build, path) {
   const url = addressOf(path);
-  const own = build ? await (await openCache(build))?.match(url) : undefined;
+  const own = build ? await readCache(cacheName(build), url) : undefined;
   if (own || !path.startsWith("assets/")) return own;
   for (const name of await ownCaches()) {
-    const found = name === cacheName(build) ? undefined
-      : await (await caches.open(name)).match(url);
+    const found = name === cacheName(build) ? undefined : await readCache(name, url);
     if (found) return found;
   }
   return undefined;

@@ -1,7 +1,7 @@
 // Which build each open page is of. A worker lives for some seconds at a time, so what it must
 // know for longer stands in a cache of its own.
 
-import { addressOf, cacheName, course, openCache, ownCaches, self } from "./course.js";
+import { addressOf, cacheName, course, ownCaches, readCache, self } from "./course.js";
 import { STANDING, cachePrefix } from "./names.js";
 
 /**
@@ -18,7 +18,7 @@ let known = null;
 /** @returns {Promise<Standing>} */
 function standing() {
   known ??= (async () => {
-    const kept = await (await openCache(STANDING))?.match(addressOf(STANDING));
+    const kept = await readCache(cacheName(STANDING), addressOf(STANDING));
     /** @type {Standing} */
     const none = { active: "", past: [], builds: {} };
     return kept ? { ...none, ...await kept.json() } : none;

@@ -27,13 +27,12 @@ export const wholeMark = () => addressOf("sw.js?whole");
 export const ownCaches = () => cachesOf(self.registration);
 
 /**
- * Opens a cache of this copy that is there; to open another would make it.
- * @param {string} build
+ * Reads one entry of a cache, if both exist. The cache is not opened: that would create it again
+ * if a page or another worker has just deleted it.
+ * @param {string} name
+ * @param {string} url
  */
-export async function openCache(build) {
-  const name = cacheName(build);
-  return await caches.has(name) ? caches.open(name) : null;
-}
+export const readCache = (name, url) => caches.match(url, { cacheName: name });
 
 /** @param {File[]} files */
 export const sizeOf = (files) => files.reduce((sum, [, size]) => sum + size, 0);
@@ -50,9 +49,9 @@ export async function wantedFiles() {
  */
 export async function saved() {
   const files = await wantedFiles();
-  const cache = await openCache(course.build);
-  const kept = new Set((await cache?.keys() ?? []).map(({ url }) => url));
-  const isWhole = files.every(([path]) => kept.has(addressOf(path)));
+  const name = cacheName(course.build);
+  const kept = await Promise.all(files.map(([path]) => readCache(name, addressOf(path))));
+  const isWhole = kept.every(Boolean);
   /** @type {Map<Part, number>} */
   const leftOut = new Map();
   for (const file of course.files) {

@@ -1,7 +1,7 @@
 // Fills the cache of this worker's build: every file that the reader wants, or none.
 
 import {
-  addressOf, cacheName, course, ownCaches, self, sizeOf, wantedFiles, wholeMark,
+  addressOf, cacheName, course, ownCaches, readCache, self, sizeOf, wantedFiles, wholeMark,
 } from "./course.js";
 import { NotSaved, digest, fetched } from "./fetched.js";
 
@@ -40,8 +40,7 @@ export function fill() {
 
 async function fillOnce() {
   const name = cacheName(course.build);
-  const wasWhole = await caches.has(name)
-    && Boolean(await (await caches.open(name)).match(wholeMark()));
+  const wasWhole = Boolean(await readCache(name, wholeMark()));
   filling = new AbortController();
   try {
     const others = await wholeCaches(name);
@@ -59,7 +58,7 @@ async function fillOnce() {
 
 /**
  * @param {Cache} cache
- * @param {Cache[]} others
+ * @param {string[]} others cache names
  * @param {AbortController} controller
  */
 async function fillCache(cache, others, controller) {
@@ -104,14 +103,13 @@ async function fillCache(cache, others, controller) {
 }
 
 /**
- * The caches of this copy's other builds, as far as they are whole.
+ * The cache names of this copy's other builds, as far as they are whole.
  * @param {string} own
  */
 async function wholeCaches(own) {
   const found = [];
   for (const name of await ownCaches()) {
-    const cache = name === own ? null : await caches.open(name);
-    if (await cache?.match(wholeMark())) found.push(/** @type {Cache} */ (cache));
+    if (name !== own && await readCache(name, wholeMark())) found.push(name);
   }
   return found;
 }
@@ -120,11 +118,11 @@ async function wholeCaches(own) {
  * The file as another build has it, if its bytes are the same.
  * @param {File} file
  * @param {string} url
- * @param {Cache[]} others
+ * @param {string[]} others cache names
  */
 async function copied([, , sha256], url, others) {
-  for (const cache of others) {
-    const response = await cache.match(url);
+  for (const name of others) {
+    const response = await readCache(name, url);
     if (!response) continue;
     const { headers } = response;
     const bytes = new Uint8Array(await response.arrayBuffer());

@@ -9,7 +9,7 @@ import {
 import { built, courseOf, marked, savedOf } from "../support/deploy.js";
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
-import { PARTS, cachesOf, footOf, isSaved, keptBytes, test } from "../support/offline.js";
+import { PARTS, cacheNames, footOf, isSaved, keptBytes, test } from "../support/offline.js";
 import { openLesson, openPlayground, playgroundOf } from "../support/playground.js";
 import { recorded } from "../support/releases.js";
 import { runDemos } from "../support/use.js";
@@ -235,7 +235,7 @@ for (const { release, text: worker } of recorded("sw.js.txt")) {
         (await caches.open("kaen-log / standing")).delete("/parts"))).toBe(true);
     }
     await isSaved(page, "en", old, parts);
-    const countCaches = async () => Object.keys(await cachesOf(page))
+    const countCaches = async () => (await cacheNames(page))
       .filter((name) => !name.endsWith("standing")).length;
 
     server.deploy("/", built());

@@ -10,7 +10,8 @@ import { built, courseOf, savedOf } from "../support/deploy.js";
 import { languages } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import {
-  PARTS, SAVED_ONLY, answerQuiz, cachesOf, footOf, isSaved, keptBytes, registrations, save, test,
+  PARTS, SAVED_ONLY, answerQuiz, cacheNames, entryCounts, footOf, isSaved, keptBytes, registrations,
+  save, test,
 } from "../support/offline.js";
 import { pages } from "../support/pages.js";
 import { playgroundOf, usePlaygrounds } from "../support/playground.js";
@@ -132,7 +133,7 @@ test("the button says the size, the line how it goes, and that it is whole",
     const unsaved = /^\/(sw\.js|assets\/runs\/|assets\/klog\.lzma\.)/;
     expect([...asked].filter((path) => !unsaved.test(path)).sort())
       .toEqual(files.map(([path]) => `/${path}`).sort());
-    expect(Object.values(await cachesOf(page)).sort((a, b) => a - b)).toEqual(
+    expect((await entryCounts(page)).sort((a, b) => a - b)).toEqual(
       [2, files.length + 1]);
     expect(await keptBytes(page)).toBe(bytes);
   });
@@ -155,7 +156,7 @@ for (const [name, file, fault, code, values] of faults) {
         await expect(foot.alert).toHaveText(
           text(lang, "save.failed", { reason: text(lang, `save.error.${code}`, values) }));
         await expect(foot.save).toBeFocused();
-        expect(Object.keys(await cachesOf(page)).filter((each) => !each.endsWith("standing")))
+        expect((await cacheNames(page)).filter((each) => !each.endsWith("standing")))
           .toEqual([]);
         expect(await page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();
         expect(await registrations(page)).toEqual([]);
@@ -197,7 +198,7 @@ test("saving is stopped, and nothing is left", async ({ page, server }) => {
   await expect(foot.status("save.stopped")).toBeVisible();
   await expect(foot.save).toBeFocused();
   await expect(foot.alert).toBeHidden();
-  expect(await cachesOf(page)).toEqual({});
+  expect(await cacheNames(page)).toEqual([]);
   expect(await registrations(page)).toEqual([]);
   held.letGo();
 });
@@ -210,7 +211,7 @@ test("what was saved is removed again, answers stay, and pages go on with the ne
     await foot.remove.click();
     await expect(foot.status("save.removed")).toBeVisible();
     await expect(foot.save).toBeFocused();
-    expect(await cachesOf(page)).toEqual({});
+    expect(await cacheNames(page)).toEqual([]);
     expect(await registrations(page)).toEqual([]);
     await page.reload();
     expect(await page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();
@@ -274,7 +275,7 @@ test("two copies on one origin share nothing, not even where one lies in the oth
     for (const path of ["/a/", "/a/b/", "/b/"]) await save(page, server.origin + path, "th");
     expect((await registrations(page)).map((url) => new URL(url).pathname).sort())
       .toEqual(["/a/", "/a/b/", "/b/"]);
-    expect(Object.keys(await cachesOf(page)).filter((name) => !name.endsWith("standing"))
+    expect((await cacheNames(page)).filter((name) => !name.endsWith("standing"))
       .map((name) => name.split(" ")[1]).sort()).toEqual(["/a/", "/a/b/", "/b/"]);
     await page.goto(`${server.origin}/a/`);
     const foot = footOf(page, "th");
@@ -303,7 +304,7 @@ test("someone else's page with klog.mjs registers nothing", async ({ page, serve
   await page.goto(`${server.origin}/lesson.html`);
   await expect(page.getByRole("status")).toHaveText("4664 bytes");
   expect(await registrations(page)).toEqual([]);
-  expect(await cachesOf(page)).toEqual({});
+  expect(await cacheNames(page)).toEqual([]);
   expect(server.requests.filter((path) => /sw|offline/.test(path))).toEqual([]);
 });
 

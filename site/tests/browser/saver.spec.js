@@ -4,7 +4,7 @@
 import { expect } from "@playwright/test";
 
 import { built, derived } from "../support/deploy.js";
-import { SAVED_ONLY, cachesOf, footOf, isSaved, registrations, save, test }
+import { SAVED_ONLY, cacheNames, footOf, isSaved, registrations, save, test }
   from "../support/offline.js";
 import { gate, missing } from "../support/server.js";
 
@@ -34,7 +34,7 @@ test("save, pressed in a second tab while the first one saves, joins it and remo
     held.letGo();
     await isSaved(page, "en", built());
     await isSaved(other, "en", built());
-    expect(Object.keys(await cachesOf(page)).length).toBe(2);
+    expect((await cacheNames(page)).length).toBe(2);
   });
 
 test("stop, pressed in the second tab, stops it in both", async ({ page, server, context }) => {
@@ -48,7 +48,7 @@ test("stop, pressed in the second tab, stops it in both", async ({ page, server,
   await expect(foot.status("save.stopped")).toBeVisible();
   await expect(footOf(page, "en").save).toBeVisible();
   held.letGo();
-  expect(await cachesOf(page)).toEqual({});
+  expect(await cacheNames(page)).toEqual([]);
   await expect.poll(() => registrations(page)).toEqual([]);
 });
 
@@ -86,7 +86,7 @@ test("stop, pressed before there is a worker to hear it, stops it", async ({ pag
   worker.letGo();
   await expect(foot.status("save.stopped")).toBeVisible();
   held.letGo();
-  expect(await cachesOf(page)).toEqual({});
+  expect(await cacheNames(page)).toEqual([]);
 });
 
 test("remove does not wait for a new version that is on its way", async ({ page, server }) => {
@@ -105,5 +105,5 @@ test("remove does not wait for a new version that is on its way", async ({ page,
   await expect(foot.status("save.removed")).toBeVisible();
   await expect(footOf(other, "en").alert).toBeHidden(); // had it stalled, this tab would say so
   slow.letGo();
-  await expect.poll(() => cachesOf(page)).toEqual({});
+  await expect.poll(() => cacheNames(page)).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { expect } from "@playwright/test";
 import { built, courseOf, derived, marked } from "../support/deploy.js";
 import { demoOn, identical, languages, saveData, sizes } from "../support/fixture.js";
 import { text } from "../support/messages.js";
-import { answerQuiz, cachesOf, footOf, isSaved, registrations, save, test }
+import { answerQuiz, cacheNames, footOf, isSaved, registrations, save, test }
   from "../support/offline.js";
 import { html, missing } from "../support/server.js";
 import { exhaustiveIf } from "../support/tier.js";
@@ -39,7 +39,7 @@ async function isOf(page, build, isNext) {
 }
 
 /** @param {Page} page */
-const savedBuilds = async (page) => Object.keys(await cachesOf(page))
+const savedBuilds = async (page) => (await cacheNames(page))
   .map((name) => name.split(" ")[2]).filter((name) => name !== "standing").sort();
 
 const lang = "th";
@@ -218,7 +218,7 @@ test("sw-off.js in place of sw.js: caches and worker go, pages and answers stay"
     await isOf(page, first, false);
     await expect.poll(() => registrations(page)).toEqual([]);
     // WebKitGTK forgets what was put into it a moment before.
-    expect(Object.keys(await cachesOf(page))).toEqual(["kaen-log /other/ abc"]);
+    expect(await cacheNames(page)).toEqual(["kaen-log /other/ abc"]);
     await expect(foot.save).toBeVisible();
     await page.goto(chapter);
     await isOf(page, second, true); // from the network again

@@ -89,17 +89,18 @@ export async function isSaved(page, lang, build, parts = [lang]) {
 }
 
 /**
- * The caches of the page's origin, and how much is in each.
+ * The names of the caches of the page's origin. Poll this, and none of the functions below: they
+ * open each cache, which creates it again if it has just been deleted.
  * @param {Page} page
  */
-export const cachesOf = (page) => page.evaluate(async () => {
-  /** @type {{ [name: string]: number }} */
-  const found = {};
-  for (const name of await caches.keys()) {
-    found[name] = (await (await caches.open(name)).keys()).length;
-  }
-  return found;
-});
+export const cacheNames = (page) => page.evaluate(() => caches.keys());
+
+/**
+ * How many entries each cache holds.
+ * @param {Page} page
+ */
+export const entryCounts = (page) => page.evaluate(async () => Promise.all(
+  (await caches.keys()).map(async (name) => (await (await caches.open(name)).keys()).length)));
 
 /**
  * How many bytes of files all caches hold together.
