@@ -8,6 +8,10 @@ import (
 	"strings"
 )
 
+// MaxChanges is how many changes the course allows in one replay. Without a limit, a reader could
+// choose every safe-looking value and skip the diagnosis.
+const MaxChanges = 2
+
 // Incident is everything about an incident but its prose, which is in its two pages.
 type Incident struct {
 	Name       string // says the symptom, since it is part of the page's URL
@@ -39,6 +43,7 @@ type Goal struct {
 type Change struct {
 	Name         string
 	Label, Aside Text
+	About        Text // what it does, with no hint of whether it matters
 	Cost         Text // unless the choice has its own
 	Choices      []Choice
 }

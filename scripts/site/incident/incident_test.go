@@ -16,7 +16,8 @@ func smallRepo(old, new string) fstest.MapFS {
 	repo := fstest.MapFS{}
 	for name, text := range map[string]string{
 		"order.json": `["late"]`,
-		"changes.json": `{"speed": {"cost": {"en": "Money.", "th": "เงิน"}, "choices": [
+		"changes.json": `{"speed": {"about": "How fast it cooks.",
+			"cost": {"en": "Money.", "th": "เงิน"}, "choices": [
 			{"name": "1", "set": ["@cook --rate 1/s"]}, {"name": "5", "set": ["@cook --rate 5/s"]}]}}`,
 		"late.klog": "config mode=kafka\nconsumer cook --rate 1/s # @cook\nload 2/s\nwait 10s\n",
 		"late.json": `{"alert": "5s", "charts": "lag", "difficulty": 1, "minutes": 5,
@@ -42,6 +43,7 @@ func TestAMistakeInTheFilesIsReported(t *testing.T) {
 		{`"minutes"`, `"minute"`, "unknown field"},
 		{`, "th": "เงิน"`, "", "both en and th"},
 		{`"cost"`, `"aside"`, "has no cost"},
+		{`"about"`, `"aside"`, `needs an "about"`},
 		{`"name": "speed"`, `"name": "pace"`, "is not in"},
 		{`"current": "1"`, `"current": "2"`, "to be the current one"},
 		{`["@cook --rate 5/s"]`, "[]", "needs lines"},

@@ -74,6 +74,9 @@ func (o offer) resolve(catalog map[string]Change) (Change, error) {
 	if !ok {
 		return change, fmt.Errorf("it is not in %s", changesFile)
 	}
+	if change.About == (Text{}) {
+		return change, fmt.Errorf(`it needs an "about" in %s, which says what it does`, changesFile)
+	}
 	change.Name = o.Name
 	change.Label = cmp.Or(change.Label, Text{o.Name, o.Name})
 	all := change.Choices

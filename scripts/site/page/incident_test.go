@@ -53,7 +53,8 @@ wait 12s
 	"changes": [{"name": "speed", "current": "slow"}],
 	"kafka": {"fix": "speed=fast"}
 }`
-	lateChanges = `{"speed": {"cost": "Secret cost.", "choices": [
+	lateChanges = `{"speed": {"about": "How fast it cooks.",
+	"cost": "Secret cost.", "choices": [
 	{"name": "slow"},
 	{"name": "fast", "aside": "20/s", "set": ["@cook --rate 20/s"]}
 ]}}`
