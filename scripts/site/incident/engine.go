@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/source"
@@ -103,23 +102,4 @@ func (in *Incident) choiceName(change, choice int) string {
 func (in *Incident) scriptWith(choices ...Choice) (string, error) {
 	a, _, err := in.ask(in.request("script", "en", choices...))
 	return a.Script, err
-}
-
-// KafkaScripts returns what a real cluster must confirm: the script that expects its symptom, and
-// the script with one fix, which expects the goals.
-func (in *Incident) KafkaScripts() (symptom, fixed string, err error) {
-	symptom = in.Script + strings.Join(in.Kafka.Symptom, "\n") + "\n"
-	for i, change := range in.Changes {
-		for j, c := range change.Choices {
-			if in.choiceName(i, j) != in.Kafka.Fix {
-				continue
-			}
-			fixed, err = in.scriptWith(c)
-			for _, g := range in.Goals {
-				fixed += g.Expect + "\n"
-			}
-			return symptom, fixed, err
-		}
-	}
-	return "", "", fmt.Errorf("%s: the fix %q is not a choice", in.file(".json"), in.Kafka.Fix)
 }

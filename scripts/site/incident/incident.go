@@ -25,12 +25,7 @@ type Incident struct {
 	Lesson     string // the page that teaches the cause
 	Goals      []Goal
 	Changes    []Change `json:"-"`
-
-	// Kafka has what the cluster suite confirms. The verdict on a reader's fix never uses it.
-	Kafka struct {
-		Symptom []string // expect lines that hold after the script
-		Fix     string   // a choice that solves the incident, as CHANGE=CHOICE
-	}
+	Kafka      KafkaPlan
 }
 
 // Goal is one expect line, and what the reader sees of it.

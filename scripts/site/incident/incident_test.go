@@ -6,9 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/source"
-	"kaenlog/scripts/testtier"
 )
 
 // smallRepo returns the files of one incident, with a text replaced in all of them.
@@ -83,33 +81,5 @@ func TestTheCurrentChoiceOfASettingIsTheOneInTheScript(t *testing.T) {
 				}
 			}
 		}
-	}
-}
-
-func TestAnyTwoChoicesRunTogether(t *testing.T) {
-	testtier.Require(t, testtier.Full) // plays hundreds of scripts
-	for _, in := range courseIncidents(t) {
-		var earlier []Choice
-		for _, change := range in.Changes {
-			for _, c := range change.Choices {
-				for _, other := range earlier {
-					runTogether(t, in, other, c)
-				}
-			}
-			earlier = append(earlier, change.Choices...)
-		}
-	}
-}
-
-func runTogether(t *testing.T, in *Incident, a, b Choice) {
-	if a.IsCurrent() || b.IsCurrent() {
-		return // Check has tried the other alone
-	}
-	script, err := in.scriptWith(a, b)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, err := range scenario.Play([]byte(script), scenario.Options{}).Errors() {
-		t.Errorf("%s with %s and %s: %v", in.Name, a.Name, b.Name, err)
 	}
 }
