@@ -82,7 +82,7 @@ func TestFaultsOnACluster(t *testing.T) {
 
 	must(kafka.Stop(b))
 	must(kafka.LoseUnsynced(b, topic, 0, 0)) // the stop has synced it all
-	kafka.CutPower(a)
+	must(kafka.CutPower(a))
 	must(kafka.LoseUnsynced(a, topic, 0, 1))
 	await("{-1 1 [] [0 1] [0]} 1 2 1")
 	must(conn.SetDeadline(time.Now().Add(100 * time.Millisecond)))

@@ -73,25 +73,29 @@ func howToRecord(t testing.TB, version string) string {
 
 func mayRecord() bool { return os.Getenv("UPDATE_GOLDEN") == "1" && os.Getenv("CI") == "" }
 
+func recordingFile(name string) string {
+	return filepath.Join("testdata", filepath.FromSlash(name)+".txt")
+}
+
 // Answers returns what Kafka answers to input, which must describe the case completely. That is
 // the recording testdata/NAME.txt or, when Live, the result of ask, which must equal it.
 // OnNewerKafka, it returns the recording, and checks how the result of ask differs from it.
 func Answers(t testing.TB, name, input string, ask func() recording.Facts) recording.Facts {
 	t.Helper()
 	const version = recording.ReferenceVersion
-	file := filepath.Join("testdata", filepath.FromSlash(name)+".txt")
+	file := recordingFile(name)
 	recorded, err := recording.Read(file, input)
 	if !Live() || OnNewerKafka() {
 		if err != nil {
 			t.Fatalf("%v; %s", err, howToRecord(t, version))
 		}
 		if OnNewerKafka() {
-			checkRerun(t, name, input, recorded.Facts, ask())
+			checkRerun(t, name, input, Differences(name, recorded.Facts, ask()))
 		}
 		return recorded.Facts
 	}
 	facts := ask()
-	diffs := differences(name, facts, recorded.Facts)
+	diffs := Differences(name, facts, recorded.Facts)
 	switch {
 	case err == nil && len(diffs) == 0 && recorded.Version == version:
 	case mayRecord():

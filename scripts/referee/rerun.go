@@ -17,10 +17,10 @@ var rerunsMu sync.Mutex
 
 // checkRerun fails the test unless the newer release's answers differ from the reference's in
 // exactly the recorded way.
-func checkRerun(t testing.TB, name, input string, reference, newer recording.Facts) {
+func checkRerun(t testing.TB, name, input string, diffs []Diff) {
 	t.Helper()
 	var changes []recording.Change
-	for _, d := range differences(name, reference, newer) {
+	for _, d := range diffs {
 		changes = append(changes, recording.Change{Key: d.Key, Reference: d.Kafka, Newer: d.Ours})
 	}
 	rerunsMu.Lock()

@@ -43,7 +43,13 @@ func (s *Suite) Compare(t testing.TB, name string, kafka, ours recording.Facts) 
 	if len(kafka) == 0 {
 		t.Errorf("%s: Kafka answered nothing, so nothing was compared", name)
 	}
-	if unlisted := slices.DeleteFunc(differences(name, kafka, ours), s.keeps); len(unlisted) > 0 {
+	s.Report(t, name, Differences(name, kafka, ours))
+}
+
+// Report is Compare for a suite that finds the differences itself.
+func (s *Suite) Report(t testing.TB, name string, diffs []Diff) {
+	t.Helper()
+	if unlisted := slices.DeleteFunc(diffs, s.keeps); len(unlisted) > 0 {
 		t.Errorf("%s differs from Kafka: fix it, or see site/docs/real-kafka.md#when-kafka-disagrees\n%s",
 			name, describe(unlisted, "ours"))
 	}
@@ -116,8 +122,8 @@ func (s *Suite) checkTable(table string, complete bool) (faults []string) {
 	return faults
 }
 
-// differences pairs facts by key, and by their order where a key repeats.
-func differences(name string, kafka, ours recording.Facts) (diffs []Diff) {
+// Differences pairs facts by key, and by their order where a key repeats.
+func Differences(name string, kafka, ours recording.Facts) (diffs []Diff) {
 	unpaired := map[string][]string{}
 	for _, fact := range ours {
 		unpaired[fact.Key] = append(unpaired[fact.Key], fact.Value)

@@ -186,6 +186,7 @@ declare global {
     /** the examples by subject, in reading order */
     subjects: { name: string; examples: string[] }[];
     /** the examples whose expectations held on Kafka, with the messages that say how */
-    confirmed: Record<string, { version: string; sentences: string[]; newer?: string }>;
+    confirmed: Record<string,
+      { version: string; sentences: string[]; measured?: string; newer?: string }>;
   };
 }

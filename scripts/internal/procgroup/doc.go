@@ -1,2 +1,3 @@
-// Package procgroup stops a command together with the processes that it started.
+// Package procgroup stops a command together with the processes that it started, or gives it
+// a session of its own.
 package procgroup

@@ -104,7 +104,11 @@ func (b *Broker) Restart() error {
 	if b.options.Benchmark {
 		jvmFlags = []string{"-server", "-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20"}
 	}
-	p, err := startProcess(b.options.Dir, slices.Concat(jvmFlags, b.options.jvmFlags))
+	cmd, err := nodeCommand(b.options.Dir, slices.Concat(jvmFlags, b.options.jvmFlags))
+	if err != nil {
+		return err
+	}
+	p, err := startProcess(b.options.Dir, cmd)
 	if err != nil {
 		return err
 	}

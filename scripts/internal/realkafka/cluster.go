@@ -13,6 +13,8 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/scripts/internal/procgroup"
 )
 
 // Controller is the node id of a cluster's controller. Its brokers are 0, 1 and 2.
@@ -129,17 +131,21 @@ func (c *Cluster) Start(id int32) error {
 	if err != nil || c.Running(id) {
 		return err
 	}
-	var format []string
-	if c.options.NoELR {
-		format = []string{"--feature", "eligible.leader.replicas.version=0"}
+	cmd, err := nodeCommand(c.dir(id), append([]string{archive}, quickStart...))
+	if err != nil {
+		return err
 	}
-	p, err := startProcess(c.dir(id), append([]string{archive}, quickStart...), format...)
+	if c.options.NoELR {
+		cmd.Args = append(cmd.Args, "--feature", "eligible.leader.replicas.version=0")
+	}
+	procgroup.NewSession(cmd) // or a JVM that is starting delays the timers of all others
+	p, err := startProcess(c.dir(id), cmd)
 	if err != nil {
 		return err
 	}
 	c.nodes[id].process.Store(p)
 	c.update(func() { c.links[id].powerless = false })
-	return nil
+	return c.acceptClients(id)
 }
 
 // AwaitServing waits until a node answers requests and, if it is a broker, is unfenced.
@@ -177,20 +183,51 @@ func Await(try func() error) error {
 }
 
 // Stop shuts a node down cleanly, and waits until it has ended.
-func (c *Cluster) Stop(id int32) error { return c.nodes[id].process.Load().Stop() }
+func (c *Cluster) Stop(id int32) error {
+	defer c.refuseClients(id)
+	return c.nodes[id].process.Load().Stop()
+}
 
 // Kill ends a node as kill -9 does. Its peers and clients see their connections close.
 func (c *Cluster) Kill(id int32) {
 	if p := c.nodes[id].process.Load(); p != nil {
 		p.Kill()
+		c.refuseClients(id)
 	}
+}
+
+// refuseClients closes the port of a broker that has ended, as its machine would if it has power.
+func (c *Cluster) refuseClients(id int32) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if id != Controller && !c.links[id].powerless {
+		c.links[id].refusing = true
+		c.listeners[id].Close()
+	}
+}
+
+// acceptClients undoes refuseClients.
+func (c *Cluster) acceptClients(id int32) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.links[id].refusing || c.closed {
+		return nil
+	}
+	l, err := net.Listen("tcp", c.nodes[id].proxy)
+	if err != nil {
+		return err
+	}
+	c.listeners[id], c.links[id].refusing = l, false
+	go c.accept(l, id, c.nodes[id].addr, false)
+	return nil
 }
 
 // CutPower kills a node, whose peers and clients hear nothing until Start. Its files are intact
 // until LoseUnsynced.
-func (c *Cluster) CutPower(id int32) {
+func (c *Cluster) CutPower(id int32) error {
 	c.update(func() { c.links[id].powerless = true })
 	c.Kill(id)
+	return c.acceptClients(id)
 }
 
 // Wipe gives a broker that has ended an empty disk.
@@ -201,10 +238,10 @@ func (c *Cluster) Close() {
 	for id := range nodeCount {
 		c.Kill(id)
 	}
+	c.update(func() { c.closed = true })
 	for _, l := range c.listeners {
 		l.Close()
 	}
-	c.update(func() { c.closed = true })
 }
 
 // Output returns the last lines that each node has logged.

@@ -22,7 +22,7 @@ type network struct {
 
 // link is the state of one node's connections.
 type link struct {
-	powerless, isolated, cutOff, held bool
+	powerless, refusing, isolated, cutOff, held bool
 
 	// Its fetches as a follower.
 	delay            time.Duration

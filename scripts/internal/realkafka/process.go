@@ -33,13 +33,14 @@ func writeProperties(dir string, settings map[string]string) error {
 	return os.WriteFile(filepath.Join(dir, propertiesFile), text, 0o644)
 }
 
-// startProcess starts the node whose properties are in dir, and does not wait for it.
-func startProcess(dir string, jvmFlags []string, formatOptions ...string) (*process, error) {
-	cmd, err := java(jvmFlags, "Node", filepath.Join(dir, propertiesFile), "--cluster-id", ClusterID)
-	if err != nil {
-		return nil, err
-	}
-	cmd.Args = append(cmd.Args, formatOptions...)
+// nodeCommand returns the command for the node whose properties are in dir. Further arguments are
+// options for formatting its storage.
+func nodeCommand(dir string, jvmFlags []string) (*exec.Cmd, error) {
+	return java(jvmFlags, "Node", filepath.Join(dir, propertiesFile), "--cluster-id", ClusterID)
+}
+
+// startProcess starts a nodeCommand, and does not wait for it.
+func startProcess(dir string, cmd *exec.Cmd) (*process, error) {
 	p := &process{cmd, make(chan struct{}), filepath.Join(dir, "output.txt")}
 	output, err := os.Create(p.outputFile)
 	if err != nil {

@@ -9,6 +9,8 @@ import (
 	"kaenlog/engine/audit"
 )
 
+const auditPrefix = "audit-"
+
 // All have short timeouts, since Kafka waits them out in real time.
 const (
 	careless = "acks=1\nsession.timeout.ms=6000\nauto.commit.interval.ms=10000"
@@ -34,7 +36,7 @@ func foundScripts(t *testing.T) (scripts []script) {
 		must(t, json.Unmarshal(out.Stdout, &report))
 		for id := range strings.FieldsSeq(c.problems) {
 			text := report.Problems[id].Script
-			scripts = append(scripts, script{"audit-" + id, text, turn(text)})
+			scripts = append(scripts, script{auditPrefix + id, text, turn(text)})
 		}
 	}
 	return scripts

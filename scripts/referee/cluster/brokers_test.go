@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
@@ -16,10 +17,13 @@ const (
 	brokerCount = realkafka.Controller
 
 	shutdownMs       = 500    // how long a controlled shutdown takes on the script's clock
-	maxStartMs       = 10_000 // how much of that clock a start may take in real time
+	maxStartMs       = 15_000 // how much of that clock a start may take in real time
 	writebackMs      = 30_000
 	writebackCheckMs = 250
 )
+
+// pauseKey begins the fact for how long the script's clock stood still.
+const pauseKey = "pause for the start of node "
 
 var nodeIDs = map[string]int32{"A": 0, "B": 1, "C": 2, "controller": realkafka.Controller}
 
@@ -102,36 +106,34 @@ func (p *player) awaitStop(id int32) {
 	}
 }
 
-// awaitNodes waits for the stops and starts that are due, and reports whether there was a start.
-func (p *player) awaitNodes() (started bool) {
-	for id := realkafka.Controller; id >= 0; id-- {
-		n := &p.nodes[id]
-		if p.nowMs < n.busyUntilMs {
-			continue
-		}
-		if p.awaitStop(id); n.starting && p.reachesController(n) {
-			must(p.t, p.kafka.AwaitServing(id))
-			n.starting, started = false, true
+// awaitStops waits for the stops that are due.
+func (p *player) awaitStops() {
+	for id := range p.nodes {
+		if p.nowMs >= p.nodes[id].busyUntilMs {
+			p.awaitStop(int32(id))
 		}
 	}
-	return started
 }
 
-// pauseForSlowStarts stops the script's clock for a node that is still starting after maxStartMs,
-// so that the length of an outage does not depend on how busy the machine is.
-func (p *player) pauseForSlowStarts() {
+// pauseForStarts stops the script's clock until each restarted node serves, since ours need no time
+// to start. In real time, the clock first runs on for maxStartMs.
+func (p *player) pauseForStarts() {
 	for id := realkafka.Controller; id >= 0; id-- {
 		n := &p.nodes[id]
-		if !n.starting || p.nowMs < n.restartedMs+maxStartMs || !p.reachesController(n) {
+		dueMs := n.busyUntilMs
+		if p.plan.inRealTime {
+			dueMs = n.restartedMs + maxStartMs
+		}
+		if !n.starting || p.nowMs < dueMs || !p.reachesController(n) {
 			continue
 		}
 		start := time.Now()
 		p.awaitStop(id)
 		must(p.t, p.kafka.AwaitServing(id))
 		n.starting = false
-		pause := time.Since(start)
+		pause := time.Since(start).Round(time.Millisecond)
 		p.zero = p.zero.Add(pause)
-		p.t.Logf("the clock paused for %v, until node %d served", pause.Round(time.Millisecond), id)
+		p.facts.Add(fmt.Sprint(pauseKey, id), fmt.Sprint(pause.Milliseconds(), "ms"))
 	}
 }
 
@@ -159,7 +161,7 @@ func (p *player) kill(s step) {
 }
 
 func (p *player) crash(s step) {
-	id := p.end(s, p.kafka.CutPower)
+	id := p.end(s, func(id int32) { must(p.t, p.kafka.CutPower(id)) })
 	for _, of := range p.storedPartitions() {
 		if id != realkafka.Controller && !of.flushes {
 			must(p.t, p.kafka.LoseUnsynced(id, of.topic, of.index, of.caches[id].synced))
@@ -197,7 +199,6 @@ func (p *player) restart(s step) {
 	}
 	n.down, n.starting = false, true
 	n.restartedMs = p.nowMs
-	p.hasRestarted = true
 }
 
 func (p *player) isolate(s step) {

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
 	"kaenlog/scripts/site/preset"
 	"kaenlog/scripts/testtier"
@@ -41,16 +40,6 @@ func prepare(t *testing.T, script string) (*plan, []*scenario.Error) {
 	p, err := newPlan(steps)
 	must(t, err)
 	return p, misses
-}
-
-// expected returns the facts of a run in which every expectation holds.
-func (p *plan) expected() (facts recording.Facts) {
-	for _, s := range p.steps {
-		for _, e := range s.expectations() {
-			facts.Add(e.key, e.want)
-		}
-	}
-	return facts
 }
 
 func planOf(script string) (*plan, error) {
@@ -108,44 +97,12 @@ func TestScriptsHoldOnKafkaAndOnOurEngine_CI(t *testing.T) {
 }
 
 func checkScript(t *testing.T, s script, kafka *servers) {
-	compareWithKafka(t, s, planThatHolds(t, s), kafka)
-}
-
-// planThatHolds returns a script's plan, and fails the test if our engine misses an expectation.
-func planThatHolds(t *testing.T, s script) *plan {
 	p, misses := prepare(t, s.text)
 	for _, miss := range misses {
 		t.Errorf("on our engine: %v", miss)
 	}
-	return p
-}
-
-func compareWithKafka(t *testing.T, s script, p *plan, kafka *servers) {
-	ask := func() recording.Facts { return playUntilItHolds(t, s.name, p, kafka) }
-	facts := referee.Answers(t, s.name, s.text, ask)
-	ours := append(p.expected(), ourDescriptions(t, p.steps)...)
-	suite.Compare(t, s.name, facts, ours)
-}
-
-// racyScripts expect Kafka's usual outcome. The values say what sometimes happens instead.
-var racyScripts = map[string]string{
-	"coordinator-power-cut":     "a consumer asks the silent broker again, and waits twice",
-	"group-cooperative-backlog": "the rebalance takes fewer polls",
-
-	"course/on-call-charged-twice-symptom": "smaller polls let the group commit part of its backlog",
-}
-
-// playUntilItHolds plays a script once or, if it is one of racyScripts, up to four times.
-func playUntilItHolds(t *testing.T, name string, p *plan, kafka *servers) recording.Facts {
-	const maxAttempts = 4
-	race, isRacy := racyScripts[name]
-	for attempt := 1; ; attempt++ {
-		facts := kafka.play(t, p)
-		if !isRacy || attempt == maxAttempts || slices.Equal(facts, p.expected()) {
-			return facts
-		}
-		t.Logf("attempt %d failed (sometimes %s): %v", attempt, race, facts)
-	}
+	p.endsAtOnce = strings.HasPrefix(s.name, auditPrefix)
+	compareWithKafka(t, s, p, kafka)
 }
 
 func TestEveryRecordingHasAScript_CI(t *testing.T) {

@@ -6,12 +6,14 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"kaenlog/scripts/referee/lessons"
 )
 
 // consumer is one run of a Java consumer.
 type consumer struct {
 	name, id, group, topic string
-	ended                  bool
+	subscribes, ended      bool
 	generation             int64           // at its last poll
 	positions              map[int32]int64 // of the partitions that it owned at its last poll
 	first                  map[int32]int64 // the first position that it had in each
@@ -50,7 +52,7 @@ func (p *player) consumer(s step) {
 	}
 	c := &consumer{name: name, id: p.newClient(name, settings), topic: p.topicOf(s),
 		group: cmp.Or(s.options["--group"], name) + p.suffix, first: map[int32]int64{},
-		inHand: map[int64]bool{}}
+		inHand: map[int64]bool{}, subscribes: s.has("--group")}
 	start := command{Op: "consumer", Client: c.id, Settings: settings, Topic: c.topic,
 		Rate: perSecond(cmp.Or(s.options["--rate"], "-1"))}
 	if settings["group.id"] = c.group; !s.has("--group") {
@@ -69,7 +71,7 @@ func (p *player) consumer(s step) {
 	}
 	if s.has("--fail-on") {
 		start.Poison = &poison{
-			Value:           decode(s.options["--fail-on"]),
+			Value:           lessons.Decode(s.options["--fail-on"]),
 			OnError:         cmp.Or(s.options["--on-error"], "retry"),
 			DeadLetterTopic: strings.TrimSuffix(c.topic, p.suffix) + "-dlt" + p.suffix,
 		}
@@ -112,6 +114,7 @@ func (p *player) freezeOrThaw(s step) {
 
 // killConsumer cuts a consumer off before it closes, so that it can neither commit nor leave.
 func (p *player) killConsumer(c *consumer) {
+	p.call(command{Op: "events"})
 	c.ended = true
 	p.proxy.update(func() { delete(p.proxy.clients, c.id) })
 	p.call(command{Op: "kill", Client: c.id})

@@ -5,9 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"testing"
 
-	"kaenlog/engine/scenario"
 	"kaenlog/scripts/internal/recording"
 )
 
@@ -61,24 +59,6 @@ func (p *player) scriptNames() *strings.Replacer {
 		pairs = append(pairs, of.topic, strings.TrimSuffix(of.topic, p.suffix))
 	}
 	return strings.NewReplacer(pairs...)
-}
-
-// ourDescriptions returns the facts that our engine prints for a script's describe commands.
-func ourDescriptions(t *testing.T, steps []step) (facts recording.Facts) {
-	isDescribe := func(s step) bool { return s.name == "describe" }
-	if !slices.ContainsFunc(steps, isDescribe) {
-		return nil
-	}
-	session := scenario.NewSession(scenario.Options{})
-	for _, s := range steps {
-		output, err := session.Run(s.Command)
-		must(t, err)
-		if isDescribe(s) {
-			unindented := strings.ReplaceAll("\n"+output, "\n  ", "\n")
-			facts = append(facts, s.toolFacts(unindented, strings.NewReplacer())...)
-		}
-	}
-	return facts
 }
 
 // toolFacts returns a fact for each line that a describe command has printed.

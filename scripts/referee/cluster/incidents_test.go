@@ -18,15 +18,15 @@ import (
 // incidentClusters exceeds parallelClusters, because incidents are long and have little traffic.
 const incidentClusters = 7
 
-// incidentScripts returns the symptom and the fix of each of the course's incidents.
+// incidentScripts returns the trials of each of the course's incidents.
 func incidentScripts(t *testing.T) (scripts []script) {
 	var errs source.Errors
 	incidents := incident.Load(os.DirFS("../../.."), &errs)
 	must(t, errs.Err())
 	for _, in := range incidents {
-		both, err := lessons.IncidentScripts(in)
+		trials, err := lessons.IncidentScripts(in)
 		must(t, err)
-		for _, s := range both {
+		for _, s := range trials {
 			scripts = append(scripts, script{name: "course/" + s.Name, text: s.Text})
 		}
 	}
@@ -60,7 +60,7 @@ func TestIncidentsHoldOnKafkaAndOnOurEngine_CI(t *testing.T) {
 }
 
 func checkInRealTime(t *testing.T, s script, kafka *servers) {
-	p := planThatHolds(t, s)
+	p, _ := prepare(t, s.text) // Kafka must miss the same goals
 	p.inRealTime = true
 	compareWithKafka(t, s, p, kafka)
 }

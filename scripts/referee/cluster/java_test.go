@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	"kaenlog/scripts/internal/procgroup"
 	"kaenlog/scripts/internal/realkafka"
 )
 
@@ -39,7 +40,7 @@ type poison struct {
 }
 
 type event struct {
-	Kind, Client, Exception   string
+	Kind, Client, Detail      string
 	Timestamp, Offset, TookMs int64
 	AtMs                      int64 // on the machine's clock
 	Partition                 int32
@@ -58,6 +59,7 @@ func startClients(t *testing.T) *javaClients {
 	must(t, err)
 	stdout, err := cmd.StdoutPipe()
 	must(t, err)
+	procgroup.NewSession(cmd)
 	must(t, cmd.Start())
 	j := &javaClients{json.NewEncoder(stdin), json.NewDecoder(stdout), log.Name(),
 		sync.OnceFunc(func() {
@@ -90,10 +92,12 @@ func (p *player) call(c command) {
 	for _, e := range events {
 		switch {
 		case !strings.HasSuffix(e.Client, p.suffix): // an earlier script's
-		case e.Kind == "callback" && !p.proxy.isAlive(e.Client): // a killed process has none
+		case e.Kind == "callback" && p.proxy.nameOf(e.Client) == "": // a killed process has none
 		case e.Kind == "callback":
 			p.stamped(e.Timestamp).callback = &e
 			p.stamped(e.Timestamp).Partition = &e.Partition
+		case e.Kind == "log":
+			p.noteWarning(e)
 		default:
 			p.noteConsumer(e)
 		}

@@ -81,7 +81,8 @@ type plan struct {
 	offsetsReplicas      int32 // 0 if the coordinator is outside the cluster
 	topics               []string
 	onlyAsks             bool // its expect lines are there to read values, and need not hold
-	inRealTime           bool // its clock keeps running, and its expect lines must hold at once
+	inRealTime           bool // its clock keeps running while the player works
+	endsAtOnce           bool // its last wait may end in the very millisecond of its outcome
 }
 
 // newPlan returns an error for each thing in a script that Kafka cannot play.

@@ -20,13 +20,17 @@ import (
 
 const defaultTopic = "orders"
 
-// warmUp loads the classes that the first script would otherwise wait for. Its expect only waits.
+// reactionTime covers what Java needs to act on a timer. Our clients need no time.
+const reactionTime = 500 * time.Millisecond
+
+// warmUp loads the classes that the first script would otherwise wait for.
 const warmUp = `config mode=kafka replicas=3 partitions=3
 consumer reader --group readers auto.offset.reset=earliest enable.auto.commit=false
 send tea --drop ack
 load 100/s
 wait 2s
-expect processed-count=201 lag=0
+load 5/s
+wait 4s
 `
 
 // servers keeps one cluster running for as long as the scripts' broker settings stay the same.
@@ -71,7 +75,7 @@ func (s *servers) play(t *testing.T, script *plan) recording.Facts {
 	if s.options = ""; !isShared {
 		s.start(t, script.cluster)
 	}
-	if !isShared || s.isCold && script.hostsGroups() {
+	if !isShared || s.isCold {
 		s.warmUp(t)
 	}
 	facts := s.run(t, script)
@@ -96,15 +100,9 @@ func (s *servers) start(t *testing.T, o realkafka.ClusterOptions) {
 	s.java, s.kafka = startClients(s.t), referee.StartCluster(s.t, o)
 }
 
-// warmUp plays its script again if a busy machine did not get through it.
 func (s *servers) warmUp(t *testing.T) {
 	script, _ := prepare(t, warmUp)
-	for range 3 {
-		facts := s.run(t, script)
-		if slices.Equal(facts, script.expected()) {
-			break
-		}
-	}
+	s.run(t, script)
 	s.isCold = false
 }
 
@@ -153,13 +151,14 @@ func (s *servers) run(t *testing.T, script *plan) recording.Facts {
 	t.Logf("its clients end in .%d, and log to %s", s.played, s.java.logFile)
 	p := &player{t: t, plan: script, kafka: s.kafka, java: s.java,
 		suffix: fmt.Sprint(".", s.played), firstStamp: time.Now().UnixMilli(),
-		producers: map[string]string{}, proxy: newProxy(script.replicas)}
+		producers: map[string]string{}, warnings: map[string]int{}, proxy: newProxy(script.replicas)}
 	p.kafka.Intercept(p.proxy.intercept)
 	p.createOffsetsTopic()
 	p.createTopic(defaultTopic+p.suffix, script.partitions, nil)
 	for _, step := range script.steps {
 		commands[step.name].play(p, step)
 	}
+	p.recordWarnings()
 	p.call(command{Op: "end"})
 	for id := range p.nodes {
 		p.awaitStop(int32(id))
@@ -180,11 +179,10 @@ type player struct {
 	zero   time.Time // the real time from which nowMs counts
 	facts  recording.Facts
 
-	nodes        [realkafka.Controller + 1]node
-	hasRestarted bool // any of the nodes
-	partitions   []*partition
-	offsets      *partition // the groups' log; nil if there are too few brokers for it
-	adminResult  string     // the result of an elect or a reset that no send has followed
+	nodes       [realkafka.Controller + 1]node
+	partitions  []*partition
+	offsets     *partition // the groups' log; nil if there are too few brokers for it
+	adminResult string     // the result of an elect or a reset that no send has followed
 
 	clients    int
 	producers  map[string]string // the latest client id of each name
@@ -196,6 +194,7 @@ type player struct {
 	loaded     int
 	consumers  []*consumer // every run of each
 	processed  []work
+	warnings   map[string]int // how often the clients have logged each, by the key of its fact
 }
 
 // topicOf returns Kafka's name for the topic of a step.
@@ -228,9 +227,8 @@ func (p *player) selected(s step) []*partition {
 	return p.partitions
 }
 
-// wait lets real time pass, and then as much more as JVMs need to stop and start. The script's
-// clock stands still meanwhile, and during other steps. In real time, it catches up instead, and
-// stands still only for a slow start.
+// wait lets real time pass. The script's clock stands still while JVMs stop and start, and during
+// other steps. In real time, it catches up instead, and stands still only for a slow start.
 func (p *player) wait(s step) {
 	fromMs := p.nowMs
 	if fromMs == 0 || !p.plan.inRealTime {
@@ -240,8 +238,8 @@ func (p *player) wait(s step) {
 		p.nowMs++
 		time.Sleep(time.Until(p.zero.Add(time.Duration(p.nowMs) * time.Millisecond)))
 		p.sendLoads()
-		if p.plan.inRealTime {
-			p.pauseForSlowStarts()
+		if !p.plan.onlyAsks {
+			p.pauseForStarts()
 		}
 		if p.plan.cutsPower && p.nowMs%writebackCheckMs == 0 {
 			p.writeBack()
@@ -250,8 +248,8 @@ func (p *player) wait(s step) {
 	if p.plan.onlyAsks || p.plan.inRealTime { // its consumers would work on in the extra time
 		return
 	}
-	started := p.awaitNodes()
-	if started { // give what follows from a start its time, too
-		time.Sleep(time.Duration(min(s.NowMs-fromMs, 500)) * time.Millisecond)
+	p.awaitStops()
+	if p.plan.endsAtOnce && s.NowMs == p.plan.steps[len(p.plan.steps)-1].NowMs {
+		time.Sleep(reactionTime)
 	}
 }

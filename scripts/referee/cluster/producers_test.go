@@ -28,9 +28,9 @@ type record struct {
 	handledMs map[string]int64 // when each group first processed or dead-lettered it
 }
 
-func (r *record) acknowledged() bool { return r.callback != nil && r.callback.Exception == "" }
+func (r *record) acknowledged() bool { return r.callback != nil && r.callback.Detail == "" }
 func (r *record) lost(f fate) bool   { return r.acknowledged() && f.copies == 0 }
-func (r *record) failed() bool       { return r.callback != nil && r.callback.Exception != "" }
+func (r *record) failed() bool       { return r.callback != nil && r.callback.Detail != "" }
 
 func (p *player) stamped(timestamp int64) *record { return p.records[timestamp-p.firstStamp] }
 
@@ -90,9 +90,9 @@ func (p *player) send(s step) {
 			arg += "=null"
 		}
 		parts := lessons.Split(arg, '=')
-		r := p.newRecord(from, p.topicOf(s), nil, decode(parts[len(parts)-1]))
+		r := p.newRecord(from, p.topicOf(s), nil, lessons.Decode(parts[len(parts)-1]))
 		if len(parts) > 1 {
-			r.Key = decode(parts[0])
+			r.Key = lessons.Decode(parts[0])
 		}
 		if s.has("--partition") {
 			r.Partition = &p.target(s).index
@@ -237,7 +237,7 @@ func (p *player) lastError(s step) any {
 		if r.callback == nil {
 			return "PENDING"
 		} else if r.failed() && p.covers(s, r) {
-			return r.callback.Exception
+			return r.callback.Detail
 		}
 	}
 	return "NONE"

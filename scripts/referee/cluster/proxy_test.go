@@ -35,10 +35,11 @@ func (x *proxy) update(change func()) {
 	change()
 }
 
-func (x *proxy) isAlive(clientID string) bool {
+// nameOf returns a client's name in the script, or "" if it was killed.
+func (x *proxy) nameOf(clientID string) string {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return x.clients[clientID] != ""
+	return x.clients[clientID]
 }
 
 // rule is a fault rule, as in site/docs/faults.md.

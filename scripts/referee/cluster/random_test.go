@@ -155,7 +155,7 @@ func TestRandomHistoriesHoldOnKafka(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			script := randomHistory(t, seed)
 			p, _ := prepare(t, script)
-			if suite.Compare(t, t.Name(), kafka.play(t, p), p.expected()); t.Failed() {
+			if compareAttempt(t, t.Name(), p, kafka.play(t, p)); t.Failed() {
 				t.Log("the script:\n" + script)
 			}
 		})

@@ -3,7 +3,6 @@ package cluster
 import (
 	"encoding/json"
 	"fmt"
-	"math"
 	"strconv"
 	"strings"
 
@@ -73,18 +72,7 @@ func (s step) expectations() (all []expectation) {
 	return all
 }
 
-// decode returns the bytes of a key or a value.
-func decode(word string) []byte {
-	if word == "null" {
-		return nil
-	}
-	if text, err := strconv.Unquote(word); err == nil && word[0] == '"' {
-		return []byte(text)
-	}
-	return []byte(word)
-}
-
-// encode is the inverse of decode.
+// encode is the inverse of lessons.Decode.
 func encode(data []byte) string {
 	text := string(data)
 	if data == nil {
@@ -100,14 +88,11 @@ func encode(data []byte) string {
 // number reads a count or a duration in milliseconds, which our parser has accepted. It
 // returns 0 for "".
 func number(text string) int64 {
-	digits := strings.TrimRight(text, "msdh")
-	scale, known := map[string]float64{"": 1, "ms": 1, "s": 1e3, "m": 60e3, "h": 3600e3,
-		"d": 86400e3}[text[len(digits):]]
-	n, err := strconv.ParseFloat(digits, 64)
-	if text != "" && (err != nil || !known) {
+	n, ok := lessons.ParseNumber(text)
+	if text != "" && !ok {
 		panic("not a number in canonical spelling: " + text)
 	}
-	return int64(math.Round(n * scale))
+	return n
 }
 
 // perSecond reads a rate, such as 0.5/s.

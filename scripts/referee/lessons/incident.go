@@ -1,6 +1,7 @@
 package lessons
 
 import (
+	"cmp"
 	"io/fs"
 	"slices"
 	"strings"
@@ -8,40 +9,56 @@ import (
 	"kaenlog/scripts/site/incident"
 )
 
-// Script is a script with the name of its recording.
-type Script struct{ Name, Text string }
-
-// IncidentScripts returns the two scripts that a cluster plays for an incident. They have no
-// comments or blank lines, so that a change to those needs no new recording.
-func IncidentScripts(in *incident.Incident) ([]Script, error) {
-	symptom, fixed, err := in.KafkaScripts()
-	if err != nil {
-		return nil, err
-	}
-	return []Script{
-		{Name: "on-call-" + in.Name + "-symptom", Text: onlyCommands(symptom)},
-		{Name: "on-call-" + in.Name + "-fix", Text: onlyCommands(fixed)},
-	}, nil
+// Script is a trial of an incident, with the name of its recording.
+type Script struct {
+	Name, Text string
+	Solves     bool
 }
 
-// ConfirmedIncident is like Confirmed. It returns nil unless Kafka has confirmed both the symptom
-// of an incident and its fix.
+// IncidentScripts returns the scripts that a cluster plays for an incident. They have no comments
+// or blank lines, so that a change to those needs no new recording.
+func IncidentScripts(in *incident.Incident) (scripts []Script, _ error) {
+	trials, err := in.Trials()
+	for _, trial := range trials {
+		choice := strings.ReplaceAll(cmp.Or(trial.Choice, "unchanged"), "=", "-")
+		scripts = append(scripts, Script{
+			Name:   "on-call-" + in.Name + "-" + choice,
+			Text:   onlyCommands(trial.Script),
+			Solves: trial.Solves,
+		})
+	}
+	return scripts, err
+}
+
+// ConfirmedIncident is like Confirmed. It returns nil unless Kafka has reached our verdict in every
+// attempt at every trial of an incident.
 func ConfirmedIncident(repo fs.FS, in *incident.Incident) (*Confirmation, error) {
 	scripts, err := IncidentScripts(in)
 	if err != nil {
 		return nil, err
 	}
-	var confirmation *Confirmation
-	newer := Same
-	for _, s := range scripts {
-		confirmation, err = Confirmed(repo, s.Name, s.Text)
-		if confirmation == nil {
+	c := &Confirmation{PlayedBy: byCluster, Newer: Same}
+	for i, s := range scripts {
+		r, steps, err := readRecording(repo, s.Name, s.Text)
+		if r == nil {
 			return nil, err
 		}
-		newer = newer.And(confirmation.Newer)
+		goals := steps[len(steps)-len(in.Goals):]
+		for _, attempt := range r.Facts.Attempts() {
+			if allHold(goals, attempt) != s.Solves {
+				return nil, nil
+			}
+		}
+		if i == 0 { // the unchanged run
+			c.Measured = Measured(r.Facts, goals[0].expectations()[0].key)
+		}
+		newer, err := newerOutcome(repo, s.Name, s.Text)
+		if err != nil {
+			return nil, err
+		}
+		c.Version, c.Newer = r.Version, c.Newer.And(newer)
 	}
-	confirmation.Newer = newer
-	return confirmation, nil
+	return c, nil
 }
 
 // onlyCommands removes the comments, blank lines and extra spaces of a script.

@@ -3,6 +3,7 @@ package lessons
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"kaenlog/scripts/internal/recording"
@@ -17,41 +18,44 @@ func TestARecordedScriptHasOnlyCommands(t *testing.T) {
 	}
 }
 
-func TestAnIncidentIsConfirmedOnlyWithItsSymptomAndItsFix(t *testing.T) {
-	sendTea := incident.Choice{Name: "tea", Run: []string{"@response send tea"}}
+func TestAnIncidentIsConfirmedOnlyIfEveryAttemptHasOurVerdict(t *testing.T) {
 	in := &incident.Incident{
-		Name:    "quiet",
-		Script:  "config mode=kafka\n# @response\nwait 2s\n",
-		Alert:   "1s",
-		Goals:   []incident.Goal{{Expect: "expect log-end=1"}},
-		Changes: []incident.Change{{Name: "send", Choices: []incident.Choice{sendTea}}},
+		Name:   "quiet",
+		Script: "config mode=kafka\nwait 1s # @response\nwait 2s\n",
+		Alert:  "1s",
+		Goals:  []incident.Goal{{Expect: "expect log-end=2..9", Label: incident.Text{EN: "Two."}}},
+		Changes: []incident.Change{{Name: "send", Choices: []incident.Choice{
+			{Name: "one", Run: []string{"@response send tea"}},
+			{Name: "two", Run: []string{"@response send tea rice"}},
+		}}},
+		Kafka: incident.KafkaPlan{Fixes: []string{"send=two"}, Tempting: "send=one"},
 	}
-	in.Kafka.Symptom = []string{"expect log-end=0"}
-	in.Kafka.Fix = "send=tea"
 	scripts, err := IncidentScripts(in)
 	must(t, err)
-	keys := []string{"3 expect log-end=0", "4 expect log-end=1"}
 
 	for _, c := range []struct {
 		name        string
-		logEnds     []string // what Kafka answered for each script
+		logEnds     []string // of each attempt: unchanged, with the fix, and with the wrong choice
 		isConfirmed bool
 	}{
-		{"both hold", []string{"0", "1"}, true},
-		{"no symptom", []string{"1", "1"}, false},
-		{"the fix fails", []string{"0", "0"}, false},
-		{"the fix has no recording", []string{"0"}, false},
+		{"all agree", []string{"0 1", "2 3", "1"}, true},
+		{"no symptom", []string{"2", "2", "1"}, false},
+		{"the fix fails once", []string{"0", "1 2", "1"}, false},
+		{"the wrong choice works once", []string{"0", "2", "1 2"}, false},
+		{"the wrong choice has no recording", []string{"0", "2"}, false},
 	} {
 		repo := t.TempDir()
-		for i, logEnd := range c.logEnds {
+		for i, logEnds := range c.logEnds {
 			s := scripts[i]
 			r := recording.Recording{Version: "9.9.9"}
-			r.Facts.Add(keys[i], logEnd)
+			for logEnd := range strings.FieldsSeq(logEnds) {
+				r.Facts.AddAttempt(recording.Facts{{Key: "4 expect log-end=2..9", Value: logEnd}})
+			}
 			must(t, recording.Write(filepath.Join(repo, File(s.Name, s.Text)), s.Text, r))
 		}
 		got, err := ConfirmedIncident(os.DirFS(repo), in)
 		must(t, err)
-		if (got != nil) != c.isConfirmed {
+		if (got != nil) != c.isConfirmed || got != nil && got.Measured != "0–1" {
 			t.Errorf("%s: got %+v", c.name, got)
 		}
 	}

@@ -58,24 +58,23 @@ type Confirmation struct {
 	PlayedBy  string  // "broker", "classes" or "cluster"
 	Refetched bool    // a fetch was repeated, because Kafka reads one segment at a time
 	PowerCut  bool    // a power cut was simulated
+	Measured  string  // Kafka's values where the script allows a range, or for an incident's first goal
 	Newer     Outcome // on recording.NewerVersion
 }
 
 // Confirmed returns the confirmation of a scenario. It is nil unless there is a recording of
-// exactly this script, in which Kafka gave the expected value for each of its expectations.
+// exactly this script, in which Kafka met each of its expectations in every attempt.
 //
 // Errors: a recording that cannot be read, or a script that does not parse.
 func Confirmed(repo fs.FS, name, script string) (*Confirmation, error) {
-	r, err := recording.ReadFS(repo, File(name, script), script)
-	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, recording.ErrStale) {
-		return nil, nil
-	}
-	if err != nil {
+	r, steps, err := readRecording(repo, name, script)
+	if r == nil {
 		return nil, err
 	}
-	steps, err := parse(script)
-	if err != nil || !allHold(steps, r.Facts) {
-		return nil, err
+	for _, attempt := range r.Facts.Attempts() {
+		if !allHold(steps, attempt) {
+			return nil, nil
+		}
 	}
 	c := &Confirmation{Version: r.Version, PowerCut: slices.ContainsFunc(steps, step.cutsPower),
 		Refetched: slices.ContainsFunc(r.Facts, func(f recording.Fact) bool {
@@ -87,6 +86,7 @@ func Confirmed(repo fs.FS, name, script string) (*Confirmation, error) {
 	if !slices.Contains([]string{byBroker, byClasses, byCluster}, c.PlayedBy) {
 		return nil, fmt.Errorf("the recording does not say what played %s", name)
 	}
+	c.Measured = measuredRanges(steps, r.Facts)
 	c.Newer, err = newerOutcome(repo, name, script)
 	if err != nil {
 		return nil, err
@@ -94,12 +94,28 @@ func Confirmed(repo fs.FS, name, script string) (*Confirmation, error) {
 	return c, nil
 }
 
+// readRecording returns the recording of exactly this script and the script's steps, or nil.
+func readRecording(repo fs.FS, name, script string) (*recording.Recording, []step, error) {
+	r, err := recording.ReadFS(repo, File(name, script), script)
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, recording.ErrStale) {
+		return nil, nil, nil
+	}
+	if err != nil || len(r.Facts) == 0 {
+		return nil, nil, err
+	}
+	steps, err := parse(script)
+	if err != nil {
+		return nil, nil, err
+	}
+	return &r, steps, nil
+}
+
 // allHold reports whether the script has expectations, and Kafka gave the value of each.
 func allHold(steps []step, kafka recording.Facts) bool {
 	held := 0
 	for _, s := range steps {
 		for _, e := range s.expectations() {
-			if got, ok := kafka.Get(e.key); !ok || got != e.want {
+			if got, ok := kafka.Get(e.key); !ok || !Meets(e.want, got, s.options["--any-order"] != "") {
 				return false
 			}
 			held++

@@ -65,7 +65,7 @@ type incidentView struct {
 	Number, Count int
 	Run           *incidentReplay
 	RunsURL       string // "" where the engine needs no download
-	KafkaVersion  string // that has confirmed it, or ""
+	Confirmation  string // what Kafka has confirmed, or ""
 
 	Heading, AlertText, Cause, Evidence template.HTML
 	Hints                               []hint
@@ -109,7 +109,7 @@ func (l *layout) incidentView(prose *incidentProse) incidentView {
 		Number:         index + 1,
 		Count:          len(pages),
 		Run:            in.replays[l.Lang],
-		KafkaVersion:   in.confirmedOn,
+		Confirmation:   l.incidentMarkText(in),
 		Heading:        l.html(prose.heading),
 		AlertText:      l.html(prose.alert...),
 		Cause:          l.html(prose.cause...),

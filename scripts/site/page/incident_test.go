@@ -51,7 +51,7 @@ wait 12s
 		{"expect": "expect --group cooks handled-count=44..99", "label": "Cook them."}
 	],
 	"changes": [{"name": "speed", "current": "slow"}],
-	"kafka": {"fix": "speed=fast"}
+	"kafka": {"fixes": ["speed=fast"]}
 }`
 	lateChanges = `{"speed": {"about": "How fast it cooks.",
 	"cost": "Secret cost.", "choices": [

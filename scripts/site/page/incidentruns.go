@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee/lessons"
 	"kaenlog/scripts/site/evidence"
 	"kaenlog/scripts/site/incident"
@@ -18,9 +17,8 @@ import (
 // playedIncident is an incident that the engine has replayed.
 type playedIncident struct {
 	*incident.Incident
-	replays     map[string]*incidentReplay // by language
-	confirmedOn string                     // the version of Kafka, or "" without a current recording
-	DiffersOn   string                     // a later Kafka on which its outcome differs, or ""
+	replays   map[string]*incidentReplay // by language
+	confirmed *lessons.Confirmation      // nil without current recordings that agree
 }
 
 // incidentReplay is an incident's run without any change, and its evidence at the alert.
@@ -69,12 +67,7 @@ func (in *playedIncident) play(repo fs.FS, errs *source.Errors) {
 	if err != nil {
 		errs.Add(in.pos(), "%v", err)
 	}
-	if confirmed != nil {
-		in.confirmedOn = confirmed.Version
-		if confirmed.Newer == lessons.Differs {
-			in.DiffersOn = recording.NewerVersion
-		}
-	}
+	in.confirmed = confirmed
 }
 
 func (in *playedIncident) replay(lang string) (*incidentReplay, error) {

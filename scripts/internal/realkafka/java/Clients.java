@@ -30,14 +30,17 @@ public final class Clients {
         List<Message> records, String topic, int partitions, double rate, String commit,
         Poison poison) { }
 
-    /** A record is known by its timestamp. Positions are by partition, and -1 if unknown. */
+    /**
+     * A record is known by its timestamp. Positions are by partition, and -1 if unknown. The detail
+     * is a callback's exception, or a line of Warnings.
+     */
     public record Event(String kind, String client, long timestamp, int partition, long offset,
-        long tookMs, String exception, Map<Integer, Long> positions, int generation, long atMs) {
+        long tookMs, String detail, Map<Integer, Long> positions, int generation, long atMs) {
 
         /** Creates an event that happens now. */
         Event(String kind, String client, long timestamp, int partition, long offset,
-            long tookMs, String exception, Map<Integer, Long> positions, int generation) {
-            this(kind, client, timestamp, partition, offset, tookMs, exception, positions,
+            long tookMs, String detail, Map<Integer, Long> positions, int generation) {
+            this(kind, client, timestamp, partition, offset, tookMs, detail, positions,
                 generation, System.currentTimeMillis());
         }
     }
@@ -49,6 +52,7 @@ public final class Clients {
     private Clients() { }
 
     public static void main(String[] args) {
+        Warnings.watch();
         ObjectMapper json = new ObjectMapper();
         try (BufferedReader in =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {

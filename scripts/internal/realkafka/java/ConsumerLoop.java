@@ -90,7 +90,7 @@ final class ConsumerLoop extends Thread implements ConsumerRebalanceListener {
                 pollAndProcess();
             }
         } catch (KafkaException | InterruptedException | ExecutionException e) {
-            LOG.error("{} exits", command.client(), e);
+            LOG.error("[clientId={}] exits", command.client(), e);
             closeTimeout = CLOSE_TIMEOUT;
         }
         consumer.close(CloseOptions.timeout(closeTimeout));
@@ -193,7 +193,8 @@ final class ConsumerLoop extends Thread implements ConsumerRebalanceListener {
         try {
             consumer.commitSync();
         } catch (CommitFailedException | RebalanceInProgressException | TimeoutException e) {
-            LOG.warn("{} continues after {}", command.client(), e.getClass().getSimpleName());
+            LOG.warn("[clientId={}] continues after {}", command.client(),
+                e.getClass().getSimpleName());
         }
     }
 

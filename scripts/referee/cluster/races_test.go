@@ -1,0 +1,50 @@
+package cluster
+
+import (
+	"slices"
+
+	"kaenlog/scripts/referee"
+	"kaenlog/scripts/referee/lessons"
+)
+
+// outcome is a way in which a known race can end on Kafka, besides our engine's.
+type outcome struct {
+	script, why string
+	values      map[string]string // what Kafka then gives, by the key of the fact
+}
+
+var otherOutcomes = []outcome{
+	{
+		"coordinator-power-cut", "sync asks the silent broker for its coordinator, and waits again",
+		map[string]string{
+			"28 expect processed-count=28..33": "8..9",
+			"28 expect committed=28..33":       "7..9",
+		},
+	},
+	{
+		"group-cooperative-backlog", "a response reaches cat within its poll, which saves a poll",
+		map[string]string{"14 expect assigned-count=0": "1"},
+	},
+	{
+		"group-cooperative-backlog", "a response reaches ann within its poll, which saves a poll",
+		map[string]string{"18 expect assigned-count=0": "1"},
+	},
+	{
+		"protocol-join-and-leave", "by the random member ids, bob gets partition 2 instead of 5",
+		map[string]string{
+			"40 read --group uniforms --topic orders --partition 2 handled-count": "44..45",
+			"40 read --group uniforms --topic orders --partition 5 handled-count": "82..83",
+		},
+	},
+}
+
+// explains reports whether an attempt differs from our engine in all of the outcome's values.
+func (o outcome) explains(diffs []referee.Diff) bool {
+	others := slices.DeleteFunc(slices.Clone(diffs), o.includes)
+	return len(diffs)-len(others) == len(o.values)
+}
+
+func (o outcome) includes(d referee.Diff) bool {
+	want, ok := o.values[d.Key]
+	return ok && d.Case == o.script && lessons.Meets(want, d.Kafka, false)
+}

@@ -1,0 +1,102 @@
+package cluster
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"kaenlog/scripts/internal/recording"
+)
+
+// How far a number of Kafka's may be from ours. Each allowance is a timer whose phase or jitter a
+// script cannot choose. site/docs/real-kafka.md#tolerances lists them.
+
+const (
+	// A follower backs off for replica.fetch.backoff.ms, and then a client for retry.backoff.max.ms.
+	backoffsMs = 1000 + 1000
+
+	// The longest default among the consumers' heartbeat intervals and auto.commit.interval.ms.
+	consumerTimerMs = 5000
+)
+
+// The numbers that count records. Any other number but a duration must be equal.
+var (
+	producedCounts = strings.Fields(`log-end high-watermark acknowledged-count failed-count
+		acknowledged-lost-count duplicated-count`)
+	consumedCounts = strings.Fields(`lag committed position repeated processed-count handled-count
+		skipped-count out-of-order-count`)
+)
+
+// tolerance returns milliseconds for a duration. For a count, it returns the records that the
+// script's loads send in that time.
+func (p *plan) tolerance(q question, attempt recording.Facts) int64 {
+	ms := reactionTime.Milliseconds() + p.brokerSlackMs(q.Line) + p.startSlackMs(attempt)
+	if q.value == "max-latency" || slices.Contains(consumedCounts, q.value) {
+		ms += consumerTimerMs
+	}
+	switch {
+	case isDuration(q.value):
+		return ms
+	case slices.Contains(producedCounts, q.value), slices.Contains(consumedCounts, q.value):
+		rate := p.averageLoad()
+		if q.has("--partition") {
+			rate /= float64(p.partitions)
+		}
+		return int64(math.Ceil(rate * float64(ms) / 1000))
+	}
+	return 0
+}
+
+// brokerSlackMs returns the largest allowance for a broker's fault before a line.
+func (p *plan) brokerSlackMs(line int) (ms int64) {
+	heartbeatMs := number(p.cluster.Settings["broker.heartbeat.interval.ms"])
+	maxLagMs := number(p.cluster.Settings["replica.lag.time.max.ms"])
+	for _, s := range p.steps {
+		if s.Line > line || !p.namesNode(s) {
+			continue
+		}
+		switch {
+		case s.name == "kill", s.name == "crash", s.has("--controller"):
+			ms = max(ms, backoffsMs+heartbeatMs) // its session runs from its last heartbeat
+		case s.name == "isolate", s.name == "slow" && number(s.args[1]) >= maxLagMs:
+			ms = max(ms, backoffsMs+maxLagMs/2) // a leader checks its ISR that often
+		case s.name == "slow":
+			ms = max(ms, number(s.args[1])) // a send may just miss a fetch
+		case s.name == "stop", s.name == "restart":
+			ms = max(ms, backoffsMs)
+		}
+	}
+	return ms
+}
+
+// startSlackMs returns how much longer an outage lasts in real time, because a JVM has to start.
+func (p *plan) startSlackMs(attempt recording.Facts) (ms int64) {
+	for _, fact := range attempt {
+		if p.inRealTime && strings.HasPrefix(fact.Key, pauseKey) {
+			ms = max(ms, maxStartMs+number(fact.Value))
+		}
+	}
+	return ms
+}
+
+// averageLoad returns the records per second of all loads, over the whole script.
+func (p *plan) averageLoad() (average float64) {
+	lengthMs := max(p.steps[len(p.steps)-1].NowMs, 1)
+	rates := map[[2]string]float64{}
+	var previousMs int64
+	for _, s := range p.steps {
+		for _, rate := range rates {
+			average += rate * float64(s.NowMs-previousMs) / float64(lengthMs)
+		}
+		previousMs = s.NowMs
+		if s.name != "load" {
+			continue
+		}
+		rate := perSecond(s.subject())
+		if rate == 0 && len(s.options) == 0 {
+			clear(rates)
+		}
+		rates[[2]string{s.options["--from"], s.options["--topic"]}] = rate
+	}
+	return average
+}
