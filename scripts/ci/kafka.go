@@ -94,7 +94,7 @@ func (s *session) clusterLessons() error {
 	return s.withKafka("-run="+clusterTests, referee+"/lessons")
 }
 
-func (s *session) clusterScenarios() error { return s.withKafka("-timeout=60m", clusterSuite) }
+func (s *session) clusterScenarios() error { return s.withKafka("-timeout=90m", clusterSuite) }
 
 func (s *session) withKafka(flag string, packages ...string) error {
 	return s.show(command{env: []string{"REAL_KAFKA=1", testtier.Full.Env()},

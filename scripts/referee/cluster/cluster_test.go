@@ -21,7 +21,22 @@ var suite = &referee.Suite{Name: "cluster", Kept: map[string]func(referee.Diff) 
 		return d.Case == "cluster-blank-disk-with-elr" && slices.Contains(
 			[][2]string{{"A", "none"}, {"", "B"}, {"tea", ""}}, [2]string{d.Kafka, d.Ours})
 	},
+	"fetch-per-partition": sharesAFetch,
 }}
+
+// sharesAFetch recognizes an ack that takes up to twice our time, where two writers take turns in
+// a slow follower's fetches. In the incident, they are the till and the coordinator, on broker C.
+func sharesAFetch(d referee.Diff) bool {
+	isOfBrokerC := strings.Contains(d.Key, " expect ") || strings.Contains(d.Key, "--partition 2")
+	hasTwoWriters := d.Case == "follower-slow-two-writers" ||
+		d.Case == "course/on-call-slow-orders-unchanged" && isOfBrokerC
+	if !hasTwoWriters || !strings.HasSuffix(d.Kafka, "ms") {
+		return false
+	}
+	const sendGapMs = 1000 // by which our slowest send may follow the start of a fetch
+	ours := number(d.Ours)
+	return ours < number(d.Kafka) && number(d.Kafka) <= 2*(ours+sendGapMs)
+}
 
 func TestMain(m *testing.M) { suite.Main(m) }
 

@@ -54,7 +54,7 @@ func (p *plan) agree(q question, d referee.Diff, attempt recording.Facts) bool {
 	if !isKafkasNumber || !isOurNumber {
 		return lessons.Meets(d.Ours, d.Kafka, q.has("--any-order"))
 	}
-	return max(kafkas-ours, ours-kafkas) <= p.tolerance(q, attempt)
+	return max(kafkas-ours, ours-kafkas) <= p.tolerance(d.Case, q, attempt)
 }
 
 // isChange reports whether two releases of Kafka differ in a tool's output or in a verdict.

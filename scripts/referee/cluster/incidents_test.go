@@ -9,6 +9,8 @@ import (
 	"sync"
 	"testing"
 
+	"kaenlog/scripts/doctable"
+	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee/lessons"
 	"kaenlog/scripts/site/incident"
 	"kaenlog/scripts/site/source"
@@ -18,12 +20,16 @@ import (
 // incidentClusters exceeds parallelClusters, because incidents are long and have little traffic.
 const incidentClusters = 7
 
-// incidentScripts returns the trials of each of the course's incidents.
-func incidentScripts(t *testing.T) (scripts []script) {
+func courseIncidents(t *testing.T) []*incident.Incident {
 	var errs source.Errors
 	incidents := incident.Load(os.DirFS("../../.."), &errs)
 	must(t, errs.Err())
-	for _, in := range incidents {
+	return incidents
+}
+
+// incidentScripts returns the trials of each of the course's incidents.
+func incidentScripts(t *testing.T) (scripts []script) {
+	for _, in := range courseIncidents(t) {
 		trials, err := lessons.IncidentScripts(in)
 		must(t, err)
 		for _, s := range trials {
@@ -63,4 +69,30 @@ func checkInRealTime(t *testing.T, s script, kafka *servers) {
 	p, _ := prepare(t, s.text) // Kafka must miss the same goals
 	p.inRealTime = true
 	compareWithKafka(t, s, p, kafka)
+}
+
+func TestTheManualHasKafkasFiguresForTheIncidents_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	table := doctable.Table{{"incident and goal", "choice", "solved", "ours", "Kafka", "attempts"}}
+	for _, in := range courseIncidents(t) {
+		trials, err := lessons.IncidentScripts(in)
+		must(t, err)
+		for _, s := range trials {
+			r, err := recording.Read("testdata/course/"+s.Name+".txt", s.Text)
+			must(t, err)
+			p, _ := prepare(t, s.Text)
+			goal := p.steps[len(p.steps)-len(in.Goals)].expectations()[0]
+			subject, solved := "", "no"
+			if s.Choice == "" {
+				subject = doctable.Code(in.Name, goal.name+"="+goal.want)
+			}
+			if s.Solves {
+				solved = "yes"
+			}
+			table.Add(subject, cmp.Or(doctable.Code(s.Choice), "none"), solved,
+				lessons.Measured(p.ourFacts(t, nil), goal.key), lessons.Measured(r.Facts, goal.key),
+				fmt.Sprint(len(r.Facts.Attempts())))
+		}
+	}
+	doctable.Check(t, "real-kafka.md", "incidents", table.String())
 }

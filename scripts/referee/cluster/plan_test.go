@@ -82,6 +82,7 @@ type plan struct {
 	topics               []string
 	onlyAsks             bool // its expect lines are there to read values, and need not hold
 	inRealTime           bool // its clock keeps running while the player works
+	isWarmUp             bool // it measures nothing, and lasts until its records are processed
 	endsAtOnce           bool // its last wait may end in the very millisecond of its outcome
 }
 

@@ -29,8 +29,6 @@ consumer reader --group readers auto.offset.reset=earliest enable.auto.commit=fa
 send tea --drop ack
 load 100/s
 wait 2s
-load 5/s
-wait 4s
 `
 
 // servers keeps one cluster running for as long as the scripts' broker settings stay the same.
@@ -102,6 +100,7 @@ func (s *servers) start(t *testing.T, o realkafka.ClusterOptions) {
 
 func (s *servers) warmUp(t *testing.T) {
 	script, _ := prepare(t, warmUp)
+	script.isWarmUp = true
 	s.run(t, script)
 	s.isCold = false
 }
@@ -158,6 +157,9 @@ func (s *servers) run(t *testing.T, script *plan) recording.Facts {
 	for _, step := range script.steps {
 		commands[step.name].play(p, step)
 	}
+	if script.isWarmUp {
+		must(t, realkafka.Await(p.checkAllProcessed))
+	}
 	p.recordWarnings()
 	p.call(command{Op: "end"})
 	for id := range p.nodes {
@@ -195,6 +197,14 @@ type player struct {
 	consumers  []*consumer // every run of each
 	processed  []work
 	warnings   map[string]int // how often the clients have logged each, by the key of its fact
+}
+
+func (p *player) checkAllProcessed() error {
+	p.call(command{Op: "events"})
+	if len(p.processed) < len(p.records) {
+		return fmt.Errorf("%d of %d records are processed", len(p.processed), len(p.records))
+	}
+	return nil
 }
 
 // topicOf returns Kafka's name for the topic of a step.

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"fmt"
 	"slices"
 
 	"kaenlog/scripts/referee"
@@ -36,6 +37,18 @@ var otherOutcomes = []outcome{
 			"40 read --group uniforms --topic orders --partition 5 handled-count": "82..83",
 		},
 	},
+	{stalledWithNewProtocol, "kitchen2 gets partition 0 too", stalledPartition(0, "45s..57s")},
+	{stalledWithNewProtocol, "kitchen2 never has partition 1", stalledPartition(1, "0s..12s")},
+	{stalledWithNewProtocol, "kitchen2 never has partition 2", stalledPartition(2, "0s..12s")},
+}
+
+// Both kitchens start together, and the first to join keeps two partitions. A partition of the killed
+// kitchen2 waits for its session of 45 s, and any other only for a restart and two heartbeats.
+const stalledWithNewProtocol = "course/on-call-stalled-kitchens-group.protocol-consumer"
+
+func stalledPartition(index int, latency string) map[string]string {
+	key := fmt.Sprintf("21 read --group kitchen --topic orders --partition %d max-latency", index)
+	return map[string]string{key: latency}
 }
 
 // explains reports whether an attempt differs from our engine in all of the outcome's values.

@@ -12,6 +12,7 @@ import (
 // Script is a trial of an incident, with the name of its recording.
 type Script struct {
 	Name, Text string
+	Choice     string // as CHANGE=CHOICE, or "" for the unchanged run
 	Solves     bool
 }
 
@@ -24,6 +25,7 @@ func IncidentScripts(in *incident.Incident) (scripts []Script, _ error) {
 		scripts = append(scripts, Script{
 			Name:   "on-call-" + in.Name + "-" + choice,
 			Text:   onlyCommands(trial.Script),
+			Choice: trial.Choice,
 			Solves: trial.Solves,
 		})
 	}
