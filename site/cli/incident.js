@@ -10,18 +10,26 @@ import { checkIcons } from "./slips.js";
 /** @import { Node } from "./html.js" */
 /** @import { Places } from "./places.js" */
 
+/** @typedef {[change: number, choice: number]} Indexes */
 /**
  * @typedef {object} Problem
  * @property {"script" | "goal" | "alert" | "change"} part
  * @property {number} line
  * @property {number} change its index, or -1
  * @property {number} choice its index, or -1
+ * @property {Indexes | null} with the second choice of a pair
  * @property {string} message
  */
-/** @typedef {{ problems: Problem[], solutions: [change: number, choice: number][] }} Verdict */
+/**
+ * @typedef {object} Verdict
+ * @property {Problem[]} problems
+ * @property {Problem[]} warnings
+ * @property {Indexes[]} solutions
+ * @property {Indexes[][]} solvingPairs
+ */
 
 /**
- * Reports an incident's problems, and notes each choice that solves it.
+ * Reports an incident's problems, and notes each choice or pair that solves it.
  * @type {(context: Context, incident: IncidentSource, places: Places) => Promise<void>}
  */
 export async function checkIncident(context, incident, places) {
@@ -32,9 +40,9 @@ export async function checkIncident(context, incident, places) {
 
   /** @type {unknown} */
   const answer = await callPlayground(engine, script, checkRequest(incident, goal), {});
-  const { problems, solutions } = /** @type {Verdict} */ (answer);
-  for (const { part, line, change, choice, message } of problems) {
-    const chosen = findChoice(incident, places, change, choice);
+  const { problems, warnings, solutions, solvingPairs } = /** @type {Verdict} */ (answer);
+  for (const { part, line, change, choice, with: other, message } of problems) {
+    const chosen = findChoices(incident, places, [[change, choice], other]);
     if (chosen) {
       report.error(chosen.place, `${chosen.name}: ${message}`);
     } else if (part === "script") {
@@ -46,10 +54,25 @@ export async function checkIncident(context, incident, places) {
       report.error(places.inAttribute(alert, "data-at", "", 1), message);
     }
   }
-  for (const [change, choice] of solutions) {
-    const chosen = findChoice(incident, places, change, choice);
+  for (const { change, choice, with: other, message } of warnings) {
+    const chosen = findChoices(incident, places, [[change, choice], other]);
+    if (chosen) report.warn(chosen.place, `${chosen.name}: ${message}`);
+  }
+  for (const fix of [...solutions.map((single) => [single]), ...solvingPairs]) {
+    const chosen = findChoices(incident, places, fix);
     if (chosen) report.note(chosen.place, `${chosen.name} solves the incident`);
   }
+}
+
+/**
+ * Like findChoice, for one choice or a pair. The place is that of the first.
+ * @param {IncidentSource} incident
+ * @param {Places} places
+ * @param {(Indexes | null)[]} indexes
+ */
+function findChoices(incident, places, indexes) {
+  const [first, second] = indexes.map((each) => each && findChoice(incident, places, ...each));
+  return first && second ? { ...first, name: `${first.name} with ${second.name}` } : first;
 }
 
 /**

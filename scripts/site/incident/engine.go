@@ -15,11 +15,16 @@ type answer struct {
 	Progress  *int
 	Script    string
 	Solutions [][2]int
-	Problems  []struct {
-		Part                 string
-		Line, Change, Choice int
-		Message              string
-	}
+
+	SolvingPairs       [][2][2]int
+	Problems, Warnings []problem
+}
+
+type problem struct {
+	Part                 string
+	Line, Change, Choice int
+	With                 *[2]int // the second choice of a pair
+	Message              string
 }
 
 // request returns what the element would ask the engine, after the reader has taken some choices.
@@ -61,12 +66,13 @@ func (in *Incident) Replay(lang string, choices ...Choice) ([]byte, error) {
 	return data, err
 }
 
-// Check tries each choice alone, and reports the engine's problems. It returns the choices that
-// solve the incident, each as CHANGE=CHOICE.
+// Check reports the engine's problems and warnings as errors. It returns the choices that solve the
+// incident alone, each as CHANGE=CHOICE. If none does, it returns the pairs that do, joined by "+".
 //
 // Concurrency: calls may run in parallel, each with its own errs.
 func (in *Incident) Check(errs *source.Errors) (solutions []string) {
 	request := in.request("check", "en")
+	request["maxChanges"] = fmt.Sprint(MaxChanges)
 	for i, change := range in.Changes {
 		for j, c := range change.Choices {
 			request[fmt.Sprintf("set.%d.%d", i, j)] = c.Set.String()
@@ -78,10 +84,12 @@ func (in *Incident) Check(errs *source.Errors) (solutions []string) {
 	if err != nil {
 		errs.Add(pos, "%v", err)
 	}
-	for _, p := range a.Problems {
+	for _, p := range append(a.Problems, a.Warnings...) {
 		switch {
 		case p.Part == "script":
 			errs.Add(source.Pos{File: in.file(".klog"), Line: p.Line}, "%s", p.Message)
+		case p.With != nil:
+			errs.Add(pos, "%s: %s", in.pairName([2]int{p.Change, p.Choice}, *p.With), p.Message)
 		case p.Choice >= 0:
 			errs.Add(pos, "%s: %s", in.choiceName(p.Change, p.Choice), p.Message)
 		default:
@@ -91,7 +99,14 @@ func (in *Incident) Check(errs *source.Errors) (solutions []string) {
 	for _, s := range a.Solutions {
 		solutions = append(solutions, in.choiceName(s[0], s[1]))
 	}
+	for _, pair := range a.SolvingPairs {
+		solutions = append(solutions, in.pairName(pair[0], pair[1]))
+	}
 	return solutions
+}
+
+func (in *Incident) pairName(a, b [2]int) string {
+	return in.choiceName(a[0], a[1]) + "+" + in.choiceName(b[0], b[1])
 }
 
 func (in *Incident) choiceName(change, choice int) string {

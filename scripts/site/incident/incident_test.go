@@ -36,6 +36,25 @@ func TestCheckNamesTheSolutions(t *testing.T) {
 	}
 }
 
+func TestCheckNamesAPairThatSolvesAndOneThatCannotRun(t *testing.T) {
+	var errs source.Errors
+	in := Load(smallRepo("load 2/s", "producer till # @till\nload 1/s # @load"), &errs)[0]
+	for _, c := range []Choice{
+		{Name: "orders", Run: Lines{"@load load 2/s"}},
+		{Name: "acks", Set: Lines{"@till acks=1"}},
+		{Name: "idempotence", Set: Lines{"@till enable.idempotence=true"}},
+	} {
+		in.Changes = append(in.Changes, Change{Name: "new", Choices: []Choice{{}, c}})
+	}
+	if got := strings.Join(in.Check(&errs), " "); got != "speed=5+new=orders" {
+		t.Errorf("the solutions are %q", got)
+	}
+	const want = "new=acks+new=idempotence: the two cannot run together"
+	if err := errs.Err(); err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want %q", err, want)
+	}
+}
+
 func TestAMistakeInTheFilesIsReported(t *testing.T) {
 	for _, test := range []struct{ old, new, want string }{
 		{`"minutes"`, `"minute"`, "unknown field"},

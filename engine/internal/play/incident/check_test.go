@@ -29,12 +29,17 @@ func slowCook() Incident {
 func TestCheckFindsTheChoicesThatSolveAnIncident(t *testing.T) {
 	in := slowCook()
 	in.Script += "\nexpect max-latency=4s..9s" // the symptom, which a fix removes
-	solutions, problems := in.Check()
-	for _, p := range problems {
+	wantOnlySolution(t, in, Place{Change: 1, Choice: 2})
+}
+
+func wantOnlySolution(t *testing.T, in Incident, want ...Place) {
+	t.Helper()
+	found := in.Check()
+	for _, p := range slices.Concat(found.Problems, found.Warnings) {
 		t.Error(p.Message)
 	}
-	if !slices.Equal(solutions, []Solution{{Change: 1, Choice: 2}}) {
-		t.Errorf("the solutions are %v", solutions)
+	if len(found.Solutions) != 1 || !slices.Equal(found.Solutions[0], want) {
+		t.Errorf("the solutions are %v, want %v", found.Solutions, want)
 	}
 }
 
@@ -123,7 +128,7 @@ func TestCheckNeedsKafkaModeAndAnAlertWithinTheScript(t *testing.T) {
 
 func onlyProblem(t *testing.T, in Incident, want string) *Problem {
 	t.Helper()
-	_, problems := in.Check()
+	problems := in.Check().Problems
 	if len(problems) != 1 {
 		t.Fatalf("got %d problems, want one with %q", len(problems), want)
 	}

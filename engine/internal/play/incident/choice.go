@@ -139,4 +139,18 @@ func (c Choice) replaces(line syntax.Line) bool {
 	return slices.ContainsFunc(edits, func(e edit) bool { return e.appliesTo(line) })
 }
 
+// excludes reports whether the choice has !NAME for a setting that another choice makes.
+func (c Choice) excludes(other Choice) bool {
+	own, _ := parseEdits(c.Set) // Apply reports the errors
+	others, _ := parseEdits(other.Set)
+	for _, e := range others {
+		for _, name := range excludedFrom(syntax.Lines("# " + e.name)[0], own) {
+			if strings.Contains(" "+e.text, " "+name+"=") {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 func (c Choice) isEmpty() bool { return strings.TrimSpace(c.Set+c.Run) == "" }

@@ -19,6 +19,8 @@ type Incident struct {
 	Goal    string
 	Alert   string     // when the reader is paged, as a duration from the script's start
 	Changes [][]Choice // the reader takes one choice of each
+
+	IsOneChangeOnly bool // the reader may not combine changes
 }
 
 // Problem is a mistake in an Incident.
@@ -26,6 +28,7 @@ type Problem struct {
 	Part           string // "script", "goal", "alert" or "change"
 	Line           int    // in the script or the goal, from 1
 	Change, Choice int    // from 0, or -1 if it is about none in particular
+	With           *Place // the second choice, if it is about a pair
 	Message        string
 }
 

@@ -38,6 +38,11 @@ func (in Incident) NewReplay(choice Choice, words narration.Language) (*Replay, 
 	})
 }
 
+// NewUnwatchedReplay returns a replay without a story, which is faster and only tells IsSolved.
+func (in Incident) NewUnwatchedReplay(choice Choice) (*Replay, *Problem) {
+	return in.prepare(choice, run.Options{Unwatched: true})
+}
+
 func (in Incident) prepare(choice Choice, options run.Options) (*Replay, *Problem) {
 	script, err := choice.Apply(in.Script)
 	if err != nil {
@@ -133,6 +138,9 @@ func (r *Replay) tick(wait *syntax.Command) *Problem {
 	}
 	return nil
 }
+
+// IsSolved reports whether a replay that is done has met the goal.
+func (r *Replay) IsSolved() bool { return len(r.missed()) == 0 }
 
 // missed returns the goals that do not hold now.
 func (r *Replay) missed() []*goal {

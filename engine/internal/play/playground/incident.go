@@ -28,6 +28,8 @@ func (is *incidents) answer(p *playground) ([]byte, *run.Session) {
 		Goal:    p.request["goal"],
 		Alert:   p.request["alert"],
 		Changes: changesOf(p.request),
+
+		IsOneChangeOnly: p.request["maxChanges"] == "1",
 	}
 	choice := incident.Choice{Set: p.request["set"], Run: p.request["run"]}
 	switch p.request["incident"] {
@@ -41,13 +43,25 @@ func (is *incidents) answer(p *playground) ([]byte, *run.Session) {
 		return jsonenc.Append(nil, jsonenc.Object{"script", script}), p.Session
 	}
 	if is.replay == nil || is.script != p.script || !maps.Equal(is.request, p.request) {
-		replay, problem := in.NewReplay(choice, p.words)
+		replay, problem := p.newReplay(in, choice)
 		if problem != nil {
 			return refuse(problem.Message), p.Session
 		}
 		*is = incidents{replay, p.script, maps.Clone(p.request)}
 	}
 	return is.advance(p)
+}
+
+// wantsOnlyVerdict reports whether the request asks if the goal is met, and for no story.
+func (p *playground) wantsOnlyVerdict() bool { return p.request["incident"] == "verdict" }
+
+func (p *playground) newReplay(
+	in incident.Incident, choice incident.Choice,
+) (*incident.Replay, *incident.Problem) {
+	if p.wantsOnlyVerdict() {
+		return in.NewUnwatchedReplay(choice)
+	}
+	return in.NewReplay(choice, p.words)
 }
 
 func (is *incidents) advance(p *playground) ([]byte, *run.Session) {
@@ -59,6 +73,10 @@ func (is *incidents) advance(p *playground) ([]byte, *run.Session) {
 	is.replay = nil
 	if problem != nil {
 		return refuse(problem.Message), p.Session
+	}
+	if p.wantsOnlyVerdict() {
+		goal := jsonenc.Object{"holds", replay.IsSolved()}
+		return jsonenc.Append(nil, jsonenc.Object{"goal", goal}), p.Session
 	}
 	p.Session = replay.Session
 	p.script = replay.Script
@@ -94,19 +112,40 @@ func choicesOf(request map[string]string, change int) (choices []incident.Choice
 }
 
 func checkJSON(in incident.Incident) []byte {
-	solutions, problems := in.Check()
-	var solved, found jsonenc.List
-	for _, s := range solutions {
-		solved = append(solved, jsonenc.List{s.Change, s.Choice})
+	found := in.Check()
+	var singles, pairs jsonenc.List
+	for _, places := range found.Solutions {
+		if len(places) == 1 {
+			singles = append(singles, placeJSON(&places[0]))
+		} else {
+			pairs = append(pairs, jsonenc.List{placeJSON(&places[0]), placeJSON(&places[1])})
+		}
 	}
+	return jsonenc.Append(nil, jsonenc.Object{
+		"problems", problemsJSON(found.Problems),
+		"solutions", singles,
+		"solvingPairs", pairs,
+		"warnings", problemsJSON(found.Warnings),
+	})
+}
+
+func placeJSON(p *incident.Place) any {
+	if p == nil {
+		return nil
+	}
+	return jsonenc.List{p.Change, p.Choice}
+}
+
+func problemsJSON(problems []*incident.Problem) (list jsonenc.List) {
 	for _, p := range problems {
-		found = append(found, jsonenc.Object{
+		list = append(list, jsonenc.Object{
 			"part", p.Part,
 			"line", p.Line,
 			"change", p.Change,
 			"choice", p.Choice,
+			"with", placeJSON(p.With),
 			"message", p.Message,
 		})
 	}
-	return jsonenc.Append(nil, jsonenc.Object{"problems", found, "solutions", solved})
+	return list
 }

@@ -30,3 +30,20 @@ func TestAnIncidentReportsItsProgressAndRestartsForAnotherChoice(t *testing.T) {
 		}
 	}
 }
+
+func TestAVerdictComesInSlicesAndWithoutAStory(t *testing.T) {
+	engine := New(nil)
+	for run, holds := range map[string]string{"@load load 2/s": "true", "@load load 3/s": "false"} {
+		for _, want := range []string{`{"progress":50}`, `{"goal":{"holds":` + holds + `}}`} {
+			answer, _ := engine([]byte("config mode=kafka\n# @load\nwait 20s\n"), map[string]string{
+				"incident": "verdict",
+				"goal":     "expect acknowledged-count=40 # Forty orders.",
+				"alert":    "5s",
+				"run":      run,
+			})
+			if string(answer) != want {
+				t.Errorf("with %s: got %.200s, want %s", run, answer, want)
+			}
+		}
+	}
+}
