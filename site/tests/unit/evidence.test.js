@@ -63,6 +63,18 @@ test("the author's charts come first, and the timeline's are left out", () => {
     ["repeated", "failed", "partition-lag", "processed"]);
 });
 
+test("in an incident, flat charts go last, unless the author has put them first", () => {
+  const recording = record(metric(1, "slowest-ack", 8), metric(5, "missing", 1), event(60));
+  const assertFirst = (more, names) => {
+    const frame = frameAt(recording, 2, { firstCharts: ["failed"], ...more });
+    const options = textsOf(new ChartsPane(t, () => {}).menu(frame), "option");
+    assert.deepEqual(options.slice(1, 4), names.map((name) => t(`evidence.chart.${name}`)));
+  };
+  assertFirst({ alertMs: START_MS + 10_000 }, ["failed", "missing", "lag"]);
+  assertFirst({ before: record(metric(50, "repeated", 3)) }, ["failed", "repeated", "missing"]);
+  assertFirst({ alertMs: null }, ["failed", "lag", "partition-lag"]);
+});
+
 test("nothing after the playhead changes a chart, a log or a menu", () => {
   const past = [metric(1, "lag", 40), metric(2, "processed", 3), logLine(3, "till")];
   const future = [metric(11, "lag", 9000), metric(11, "processed", 80),

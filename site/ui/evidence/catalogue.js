@@ -17,12 +17,13 @@ export const columnsOf = (table) => __KLOG_EVIDENCE__.columns[table];
  * Returns the charts to show, in order.
  * @param {string[]} first the names of those that come first
  * @param {string[]} onTimeline the charts that the player's timeline already shows
+ * @param {(chart: Chart & { name: string }) => boolean} [goesLast] asked of all but the first
  */
-export function chooseCharts(first, onTimeline) {
-  const rank = (/** @type {string} */ name) =>
-    first.includes(name) ? first.indexOf(name) : first.length;
+export function chooseCharts(first, onTimeline, goesLast = () => false) {
+  const rank = (/** @type {Chart & { name: string }} */ chart) =>
+    first.includes(chart.name) ? first.indexOf(chart.name) : first.length + Number(goesLast(chart));
   return Object.entries(__KLOG_EVIDENCE__.charts)
     .map(([name, chart]) => ({ name, ...chart }))
     .filter(({ name }) => !onTimeline.includes(ON_TIMELINE[name] ?? ""))
-    .sort((a, b) => rank(a.name) - rank(b.name));
+    .sort((a, b) => rank(a) - rank(b));
 }

@@ -12,7 +12,7 @@ import { chooseCharts } from "./catalogue.js";
 import { chartView } from "./chart.js";
 import { ticksOf, timeText } from "./clock.js";
 import { menuView } from "./menu.js";
-import { readChart, valueText } from "./readings.js";
+import { isFlat, readChart, valueText } from "./readings.js";
 
 /** @import { Context } from "./chart.js" */
 /** @import { Frame } from "./evidence.js" */
@@ -31,15 +31,29 @@ function axisFor({ recording, before, timeline, width, isNarrow, alertMs }) {
   return isNarrow ? axisOf(range, 16, width - 20, true) : axisOf(range, 184, width - 30, true);
 }
 
+/**
+ * In an incident, flat charts go last. The order does not follow the playhead, or the charts would
+ * jump. It is that of the moment at which a run opens: the alert, or the end of a replay.
+ * @param {Frame} frame
+ */
+function chartsOf({ firstCharts, timeline, recording, before, alertMs }) {
+  return chooseCharts(firstCharts, timeline?.charts ?? [], (chart) => {
+    if (before) return isFlat(chart, recording) && isFlat(chart, before);
+    return alertMs !== null && isFlat(chart, recording, alertMs);
+  });
+}
+
 export class ChartsPane extends Canvas {
   /** @private */
   asText = new Disclosure(this.update);
 
   /** @param {Frame} frame */
-  menu({ firstCharts, timeline }) {
+  menu(frame) {
     const { t } = this;
-    return this.keep("menu", [String(firstCharts), String(timeline?.charts)], () => {
-      const charts = chooseCharts(firstCharts, timeline?.charts ?? []);
+    const { recording, before, alertMs, firstCharts, timeline } = frame;
+    const inputs = [recording, before, alertMs, String(firstCharts), String(timeline?.charts)];
+    return this.keep("menu", inputs, () => {
+      const charts = chartsOf(frame);
       const options = [
         { value: "", text: t("evidence.go-to") },
         ...charts.map(({ name }) => ({ value: name, text: t(`evidence.chart.${name}`) })),
@@ -80,7 +94,7 @@ export class ChartsPane extends Canvas {
       axis.right, clockMs, alertMs, String(firstCharts), String(timeline?.charts), asText.isOpen];
     return this.keep("charts", inputs, () => {
       const context = { ...frame, t, axis, untilMs };
-      const charts = chooseCharts(firstCharts, timeline?.charts ?? []);
+      const charts = chartsOf(frame);
       return h("div", { class: "metrics" },
         h("div", null,
           charts.map((chart) => chartView(context, readChart(chart, context, axis.columnMs))),

@@ -17,6 +17,9 @@ import { compareNames } from "./order.js";
 /** @typedef {ReturnType<typeof readChart>} Reading */
 /** @typedef {{ recording: Recording, before: Recording | null, untilMs: number }} Runs */
 
+/** A line that stays within this share of its scale looks flat. */
+const FLAT_SHARE = 0.1;
+
 /** @type {(t: Translate, chart: Chart, value: number | undefined) => string} */
 export function valueText(t, { kind }, value) {
   if (value === undefined) return "–";
@@ -73,3 +76,11 @@ export function readChart(chart, { recording, before, untilMs }, columnMs) {
   const peaks = [...own.values(), ...earlier.values()].map(({ peak }) => peak.value);
   return { ...chart, isSplit, lines, top: Math.max(chart.least, ...peaks) };
 }
+
+/**
+ * Reports whether all of a chart's lines stay at the bottom of its smallest scale, up to a time.
+ * @type {(chart: Chart & { name: string }, run: Recording, endMs?: number) => boolean}
+ */
+export const isFlat = ({ name, least }, run, endMs = run.endMs) =>
+  historyOf(run).metricsOf(name, endMs)
+    .every((metric) => metric.peak(run.startMs, endMs) <= least * FLAT_SHARE);
