@@ -46,7 +46,9 @@ export const errorText = (t, thrown) => formatMessage(t, serializeError(thrown))
  */
 function formatMessage(t, error) {
   const { url = "", limitMs = 0 } = error.detail;
-  const values = { ...error.detail, message: error.message, seconds: limitMs / 1000,
+  // The text for a usage error adds its own full stop.
+  const message = error.code === "usage" ? error.message.replace(/\.$/, "") : error.message;
+  const values = { ...error.detail, message, seconds: limitMs / 1000,
     file: fileOf(url), advice: t("error.blocked-advice") };
   return t(`error.${messageKey(error)}`, values) || t("error.failed", values);
 }
