@@ -32,7 +32,7 @@ import { checkSteps } from "./steps.js";
 /** The attributes that decide what a lesson plays. */
 const PLAYED = /^(script|src|preset|setup|goal|solution|commands|expected|data-run|data-expect)$/;
 const PLAYED_BY_SLIDER = /^data-(script|values?)$/;
-const READ_BY_INCIDENT = /^data-(set|at|clock|charts)$/;
+const READ_BY_INCIDENT = /^data-(set|at|clock|charts|max-changes)$/;
 const REMOTE = /^\s*(\w+:|\/\/)/;
 /** The engine's problems with an exercise that is too easy, but works. */
 const TOO_EASY = /^the goal (is met by|passes once)/;
@@ -99,7 +99,7 @@ function noFile(name, url, { base }) {
  */
 function hasComputedPart(node) {
   if (typeof node === "string") return false;
-  const wordSlots = [...WORDS, "question", "choice", "note", "cost"];
+  const wordSlots = [...WORDS, "question", "choice", "note", "about", "cost"];
   const isWords = wordSlots.includes(node.props.slot ?? "") &&
     !descendants(node).some(({ props }) => props.slot);
   return !isWords && (node.isComputed || node.children.some(hasComputedPart));

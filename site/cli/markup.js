@@ -15,7 +15,7 @@ const OF_STEP = ["data-run", "data-expect", "data-key-event", "data-open"];
 const OF_CHOICE = ["data-expect", "data-on"];
 const OF_SLIDER = ["data-values", "data-value", "data-unit", "data-script", ...OF_STEP];
 const OF_NOTE = ["data-values", "data-expect"];
-const OF_ALERT = ["data-at", "data-clock", "data-charts"];
+const OF_ALERT = ["data-at", "data-clock", "data-charts", "data-max-changes"];
 const OF_EDIT = ["data-set", "data-run"];
 /** The slots of which the element reads only the first. */
 const SINGLE = ["setup", "goal", "solution", "expected"];

@@ -4,7 +4,7 @@
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { refetch, reloading } from "../ui/reload.js";
 import { isIncident } from "../ui/slots.js";
-import { headingBefore } from "./accessible-name.js";
+import { headingBefore, incidentName } from "./accessible-name.js";
 import { Component } from "./component.js";
 import { restoreScenario } from "./host-page.js";
 import { setup } from "./session.js";
@@ -50,7 +50,8 @@ const FLAG_ATTRIBUTES = Object.keys(FLAGS).map(attributeOf);
 const SOURCE = ["script", "src", "preset", "controls", "views", "goal", "expected", "icons",
   "setup", "solution", "commands"];
 /** A playground starts again when one of these changes on a child. */
-const PART_ATTRIBUTES = ["data-run", "data-set", "data-at", "data-clock", "data-charts"];
+const PART_ATTRIBUTES = ["data-run", "data-set", "data-at", "data-clock", "data-charts",
+  "data-max-changes"];
 
 /** @type {WeakMap<object, Component>} */
 const components = new WeakMap();
@@ -184,7 +185,7 @@ export const KlogDemoElement = elementClass({
 export const KlogPlaygroundElement = elementClass({
   createView: (views, context, call) =>
     isIncident(context.host) ? views.incident(context, call) : views.playground(context, call),
-  label: (host) => headingBefore(host) || "Playground",
+  label: (host) => isIncident(host) ? incidentName(host) : headingBefore(host) || "Playground",
   identity: (host) => [host.textContent, SOURCE.map((name) => host[name]),
     PART_ATTRIBUTES.map((name) =>
       [...host.querySelectorAll(`[${name}]`)].map((part) => part.getAttribute(name)))],

@@ -8,6 +8,7 @@ import (
 
 	"github.com/yuin/goldmark/ast"
 
+	"kaenlog/scripts/site/incident"
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/source"
 )
@@ -63,6 +64,7 @@ type incidentView struct {
 	*playedIncident
 	Lang          string
 	Number, Count int
+	MaxChanges    int
 	Run           *incidentReplay
 	RunsURL       string // "" where the engine needs no download
 	Confirmation  string // what Kafka has confirmed, or ""
@@ -108,6 +110,7 @@ func (l *layout) incidentView(prose *incidentProse) incidentView {
 		Lang:           l.Lang,
 		Number:         index + 1,
 		Count:          len(pages),
+		MaxChanges:     incident.MaxChanges,
 		Run:            in.replays[l.Lang],
 		Confirmation:   l.incidentMarkText(in),
 		Heading:        l.html(prose.heading),

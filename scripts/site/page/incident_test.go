@@ -97,7 +97,8 @@ func TestAnIncidentBecomesAnElementWithARecordedRun(t *testing.T) {
 	files := renderWithIncident(t, Assets{RunsDir: "runs/"})
 	page := string(files["en/on-call-late.html"])
 	wants(t, page, `href="on-call.html" aria-current="true"`, "incident 1 of 1", "Medium · 5 min",
-		`<div slot="alert" data-at="10s" data-clock="19:00" data-charts="lag"><p>The alert.`,
+		`<div slot="alert" data-at="10s" data-clock="19:00" data-charts="lag" data-max-changes="2">`,
+		`<p>The alert.`, `<span slot="about">How fast it cooks.</span>`,
 		`<pre slot="goal">expect acknowledged-count=44..99 # Take orders.`,
 		`<span slot="choice">slow</span>`,
 		`<span slot="choice" data-set="@cook --rate 20/s">fast <small>20/s</small></span>`,
@@ -117,7 +118,7 @@ func TestWithoutScriptsAnIncidentShowsItsEvidenceAndFoldsItsAnswers(t *testing.T
 	_, plain, _ := strings.Cut(page, "</klog-playground>")
 	open, folded, _ := strings.Cut(plain, `<details class="spoiler">`)
 	wants(t, open, "<li>Take orders.</li>", "slow (now) · fast", "Lag (highest: ", "Stable",
-		"CURRENT-OFFSET", "Isr", "The log of cook", "19:00:0")
+		"CURRENT-OFFSET", "Isr", "The log of cook", "19:00:0", "How fast it cooks.", "at most 2")
 	wants(t, folded, "First hint.", "Secret cause.", "Secret evidence.", `href="lesson.html"`)
 	spoiler := regexp.MustCompile(`Secret|hint|lesson\.html|--rate|19:00:1[12]`).FindString(open)
 	if spoiler != "" {
@@ -169,7 +170,7 @@ func TestTheSearchHasOnlyAnIncidentsTitleAndAlert(t *testing.T) {
 func TestAMistakeInAnIncidentIsReported_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, tc := range []struct{ file, old, new, want string }{
-		{lateFile, "handled-count=44", "handled-count=90", "no single choice meets the goal"},
+		{lateFile, "handled-count=44", "handled-count=90", "no single choice or pair"},
 		{lateFile, `"lag"`, `"lags"`, `the run has no chart "lags"`},
 		{lateFile, "19:00", "7pm", `invalid clock "7pm"`},
 		{lateFile, `: "lesson"`, `: "lost"`, `link to unknown page "lost"`},

@@ -102,9 +102,36 @@ for (const { release, text: json } of recorded("on-call.json")) {
   });
 }
 
+// This fix has three changes, so it is an earlier fix whether or not its script has changed.
+for (const [reason, rename] of [
+  ["over the limit", (json) => json],
+  ["for another script", (json) => json.replaceAll(/ incident \w+/g, " incident 0")],
+]) {
+  test(`a saved fix ${reason} shows as text, also after a new fix`, async ({ page, site }) => {
+    const { storage } = JSON.parse(rename(recorded("on-call.json")[0].text));
+    await restoreStorage({ page, site }, storage);
+    await page.goto(`${site.url}en/on-call-charged-twice.html`);
+    const { element, button, t } = playgroundOf(page.locator("klog-playground"));
+    const fixes = page.getByText(t("incident.earlier-fixes")).locator("..");
+    const oldFix = /idempotence.*true.*max\.poll\.records.*10.*retention.*10080/;
+    await expectResult(element, "solved", { replays: 1, changes: [] });
+    await expect(fixes).toHaveText(oldFix);
+    await button("incident.try-another").click();
+    await button("incident.resume").click();
+    await expect(page.getByRole("link", { name: /^Lesson:/ })).toBeVisible();
+
+    await button("incident.try-another").click();
+    await replayWith(element, [{ label: "max.poll.records (consumer)", to: "10" }]);
+    await expectResult(element, "solved", { replays: 2 });
+    await page.reload();
+    await expectResult(element, "solved", { changes: [{ to: "10" }] });
+    await expect(fixes).toHaveText(oldFix);
+  });
+}
+
 /** With these, one recorded fix has several changes. */
 const NEEDLESS_CHOICES = {
-  "on-call-charged-twice.html": ["enable.idempotence=true", "offsets.retention.minutes=10080"],
+  "on-call-charged-twice.html": ["enable.idempotence=true"],
 };
 
 /** @param {string} name of a file of the course's incidents */

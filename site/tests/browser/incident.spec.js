@@ -49,6 +49,8 @@ test("a wrong change explains nothing, and a fix brings the debrief", async ({ p
 
   await replayWith(play, "linger.ms", "0");
   await expect(resultOf(play)).toContainText(play.t("incident.not-solved"));
+  await expect(resultOf(play)).toContainText(play.t("incident.compared"));
+  await expect(page.getByRole("group", { name: "Playground" })).toHaveCount(0);
   await expectTime(play, "12:00:50");
   await expect(page.getByRole("img", { name: "Missed" })).toHaveCount(2);
   await expectNoSecrets(play);
@@ -129,9 +131,41 @@ for (const [key, from, to] of [
 test("a change that cannot run can be put back", async ({ page, site }) => {
   const play = await openLesson({ page, site }, EXAMPLE.replace("linger.ms=0", "linger.ms=x"));
   await replayWith(play, "linger.ms", "0");
-  await expect(play.alert).toContainText(play.t("incident.cannot-replay"));
+  await expect(play.alert).toContainText(
+    play.t("incident.cannot-replay", { names: "“linger.ms (till): 0”" }));
   await play.button("incident.put-back").click();
   await solve(play);
+});
+
+test("two changes that clash are named", async ({ page, site }) => {
+  const html = EXAMPLE.replace("linger.ms=0", "acks=1")
+    .replace("data-run=", 'data-set="@till enable.idempotence=true" data-run=');
+  const play = await openLesson({ page, site }, html);
+  await changeOf(play, "Mailers").selectOption({ label: "2" });
+  await replayWith(play, "linger.ms", "0");
+  await expect(play.alert)
+    .toHaveText(play.t("incident.clash", { names: "“linger.ms (till): 0” and “Mailers: 2”" }));
+});
+
+test("the limit shows from the start, and a change too many is kept", async ({ page, site }) => {
+  const play = await openLesson({ page, site }, EXAMPLE.replace('changes="2"', 'changes="1"'));
+  await expect(page.getByText(play.t("incident.limit", { max: 1 }))).toBeVisible();
+  await expect(changeOf(play, "linger.ms")).toHaveAccessibleDescription(/fill a batch/);
+  await changeOf(play, "Mailers").selectOption({ label: "2" });
+  await replayWith(play, "linger.ms", "0");
+  await expect(page.getByText(play.t("incident.limit.exceeded", { count: 2, max: 1, extra: 1 })))
+    .toBeFocused();
+  expect(await violations(page, "klog-playground")).toEqual([]);
+  await replayWith(play, "linger.ms", play.t("incident.as-it-was", { value: 5 }));
+  await expectSolved(play);
+});
+
+test("the debrief names a needless change", async ({ page, site }) => {
+  const play = await openLesson({ page, site }, EXAMPLE);
+  await changeOf(play, "linger.ms").selectOption({ label: "0" });
+  await solve(play);
+  await expect(page.getByText(play.t("incident.needless.all", { names: "“linger.ms (till): 0”" })))
+    .toBeVisible();
 });
 
 for (const by of ["module", "all"]) {
@@ -156,6 +190,8 @@ test("the course's incident plays before the engine has loaded", async ({ page, 
   await page.route(/\.wasm$/, () => {});
   await page.goto(site.url + COURSE_PAGE);
   const play = playgroundOf(page.locator("klog-playground"));
+  const name = await page.getByRole("heading", { level: 1 }).textContent();
+  await expect(page.getByRole("group", { name })).toBeVisible();
   await page.getByRole("tab", { name: "Groups" }).click();
   await expect(page.getByRole("tabpanel")).toContainText("billing");
   await page.getByRole("combobox", { name: play.t("player.speed") }).selectOption("30");

@@ -11,7 +11,7 @@ import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
 
 const INCIDENT = `<klog-playground>
-<p slot="alert" data-at="4s" data-charts="lag">Orders are late.</p>
+<p slot="alert" data-at="4s" data-charts="lag" data-max-changes="2">Orders are late.</p>
 <pre>
 config mode=kafka replicas=3 group.initial.rebalance.delay.ms=0
 consumer cook --group cooks --rate 1/s auto.offset.reset=earliest # @cook
@@ -24,7 +24,7 @@ wait 6s
 expect acknowledged-count=25..99 # Orders are taken.
 expect --group cooks handled-count=25..99 # Orders are cooked.
 </pre>
-<div slot="change"><b>Speed</b>
+<div slot="change"><b>Speed</b> <span slot="about">Orders cooked each second.</span>
 <span slot="choice">1/s</span>
 <span slot="choice" data-set="@cook --rate 10/s">10/s</span>
 <span slot="cost">It needs a larger stove.</span></div>
@@ -56,6 +56,24 @@ ciTest("check names the choice that solves an incident, in HTML, Markdown and MD
 ciTest("the manual's incident passes the check", () => {
   const { status, stderr } = run({ "a.md": EXAMPLE }, "check", ".", "--strict");
   assert.equal(status, 0, stderr);
+});
+
+ciTest("check finds a fix of two changes, if the limit allows it", () => {
+  const page = INCIDENT.replace("load 3/s", "load 1/s # @load")
+    .replace("@response stop C", "@load load 3/s");
+  const { status, stderr } = run({ "a.html": page }, "check", ".", "--strict");
+  assert.match(stderr, /:17: note: "Speed: 10\/s" with "Stop a broker: C" solves the incident/);
+  assert.equal(status, 0);
+  const limited = run({ "a.html": page.replace('changes="2"', 'changes="1"') }, "check", ".");
+  assert.match(limited.stderr, /no single choice meets the goal/);
+});
+
+ciTest("check warns of two choices that cannot run together", () => {
+  const page = INCIDENT.replace("--rate 10/s", "--rate 10/s session.timeout.ms=10000")
+    .replace('data-run="@response stop C"', 'data-set="@cook group.protocol=consumer"');
+  const { status, stderr } = run({ "a.html": page }, "check", ".");
+  assert.match(stderr, /:17: warning: "Speed: 10\/s" with "Stop a broker: C": the two cannot run/);
+  assert.equal(status, 0);
 });
 
 ciTest("check reports each mistake in an incident at its line", () => {

@@ -8,7 +8,7 @@ import { incidentChildrenOf } from "../../embed/frame-incident.js";
 import { h } from "../../ui/dom.js";
 import { elementCode, frameCode } from "../../ui/embed-this/code.js";
 import { Attempt } from "../../ui/incident/attempt.js";
-import { pointAt } from "../../ui/incident/goals.js";
+import { changedGoals, pointAt } from "../../ui/incident/goals.js";
 import {
   checkRequest, hasEdit, incidentMistake, readIncident, replayRequest,
 } from "../../ui/incident/markup.js";
@@ -21,12 +21,14 @@ import { pattern, text } from "../support/messages.js";
 import { fakeStorage, workIn } from "../support/storage.js";
 import "../support/controls.js";
 
-const ALERT = '<p slot="alert" data-at="5s" data-clock="19:30" data-charts="lag">Slow.</p>';
+const ALERT = `<p slot="alert" data-at="5s" data-clock="19:30" data-charts="lag"
+  data-max-changes="2">Slow.</p>`;
+const ABOUT = '<span slot="about">Who <b>must</b> have it.</span>';
 const SCRIPT = "<pre>producer till # @till\n# @now</pre>";
 const GOAL = '<pre slot="goal">expect acknowledged-count=1 # One.</pre>';
 const COST = '<span slot="cost">It <b>waits</b>.</span>';
 const ALL = '<span slot="choice" data-set="@till acks=all">all <small>safe</small></span>';
-const ACKS = `<p slot="change">${COST}<b>acks <small>till</small></b>
+const ACKS = `<p slot="change">${COST}${ABOUT}<b>acks <small>till</small></b>
   <span slot="choice">1</span>${ALL}</p>`;
 const RESTART = `<p slot="change"><b>Restart</b><span slot="choice">No</span>
   <span slot="choice" data-run="@now stop A
@@ -38,11 +40,11 @@ const elementOf = (body) => parse(`<klog-playground>${body}</klog-playground>`);
 const t = (key, values) => text("en", key, values);
 const mistakeIn = (element) => incidentMistake(t, element, readLesson(element));
 
-function summaryOf({ at, clockMs, charts, changes }) {
+function summaryOf({ at, clockMs, charts, maxChanges, changes }) {
   const rows = changes.flatMap(({ label, choices }) => choices.map((choice) => [
     label.text, label.aside, choice.label.text, choice.label.aside, choice.set, choice.run,
     hasEdit(choice) ? choice.cost.map(textOf).join("") : ""]));
-  return { at, clockMs, charts, rows };
+  return { at, clockMs, charts, maxChanges, abouts: changes.map(({ about }) => about), rows };
 }
 
 test("it reads labels, asides, edits and costs", () => {
@@ -50,6 +52,8 @@ test("it reads labels, asides, edits and costs", () => {
     at: "5s",
     clockMs: 19.5 * 3_600_000,
     charts: ["lag"],
+    maxChanges: 2,
+    abouts: ["Who must have it.", ""],
     rows: [
       ["acks", "till", "1", "", "", "", ""],
       ["acks", "till", "all", "safe", "@till acks=all", "", "It waits."],
@@ -89,6 +93,15 @@ for (const [key, from, to] of [
   });
 }
 
+test("a limit is a whole number from 1, and without one there is none", () => {
+  for (const value of ["0", "-1", "1.5", "two", ""]) {
+    const { message } = mistakeIn(elementOf(BODY.replace('changes="2"', `changes="${value}"`)));
+    assert.equal(message, t("incident.bad.max-changes", { value }));
+  }
+  const unlimited = elementOf(BODY.replace('data-max-changes="2"', ""));
+  assert.deepEqual([mistakeIn(unlimited), readIncident(unlimited).maxChanges], [null, Infinity]);
+});
+
 test("a replay has the chosen edits, and a check has every choice", () => {
   const incident = readIncident(elementOf(BODY));
   const chosen = incident.changes.map(({ choices }) => choices[1]);
@@ -119,7 +132,7 @@ function useStorage(stored) {
 
 /** Opens the incident in a new tab. */
 const attemptAt = (changes) =>
-  new Attempt(workIn(storage), readIncident(elementOf(ALERT + changes)).changes);
+  new Attempt(workIn(storage), readIncident(elementOf(ALERT + changes)));
 const labelsOf = (choices) => choices.map(({ label }) => label.text);
 
 test("stored choices follow their edits, and a fix with an edited choice is forgotten", () => {
@@ -184,6 +197,17 @@ test("a goal never shows a point after the playhead", () => {
   const points = [{ timeMs: 10, state: "met" }, { timeMs: 20, state: "missed" }];
   assert.deepEqual([9, 10, 19, 20].map((ms) => pointAt({ points }, ms).state),
     ["open", "met", "met", "missed"]);
+});
+
+test("a failed replay names the goals that flipped, and the misses that moved", () => {
+  const goalsOf = (...ends) => ends.map((end, label) => {
+    const [state, value] = end.split(" ");
+    return { label, points: [{ timeMs: 1, state: "open" }, { timeMs: 2, state, text: value }] };
+  });
+  const original = goalsOf("missed 9", "met 0", "missed 9", "missed 9", "met 1");
+  const replayed = goalsOf("met 0", "missed 4", "missed 5", "missed 9", "met 2");
+  assert.deepEqual(changedGoals(original, replayed).map(Object.values),
+    [["now-met", 0, "9 → 0"], ["now-missed", 1, "0 → 4"], ["still-missed", 2, "9 → 5"]]);
 });
 
 test("two replays take turns, and report their progress", async () => {

@@ -121,13 +121,14 @@ const labelHTML = ({ text, aside }) =>
   escapeText(text) + (aside && ` <small>${escapeText(aside)}</small>`);
 
 /** @param {Change} change */
-function changeHTML({ label, choices }) {
+function changeHTML({ label, about, choices }) {
   const lines = choices.map((choice) => {
     const { set, run } = choice;
     const cost = set || run ? part("cost", htmlOf(choice.cost), {}, "span") : "";
     const data = { "data-set": set, "data-run": run };
     return part("choice", labelHTML(choice.label) + cost, data, "span");
   });
+  if (about) lines.unshift(part("about", escapeText(about), {}, "span"));
   return part("change", paragraph([`<b>${labelHTML(label)}</b>`, ...lines]));
 }
 
@@ -138,7 +139,8 @@ function changeHTML({ label, choices }) {
  */
 function incidentHTML({ alert, at, charts, changes }, others) {
   const clock = alert.props["data-clock"];
-  const data = { "data-at": at, "data-clock": clock, "data-charts": charts.join(" ") };
+  const data = { "data-at": at, "data-clock": clock, "data-charts": charts.join(" "),
+    "data-max-changes": alert.props["data-max-changes"] };
   return [part("alert", htmlOf(alert.children), data),
     "<div hidden>", ...others, ...changes.map(changeHTML), "</div>"];
 }
@@ -153,8 +155,9 @@ function incidentParameters({ alert, at, charts, changes }) {
     ({ choice: label.text, aside: label.aside, set, run, cost: set || run ? cost : "" });
   return [
     { alert: alert.children, at, clock: alert.props["data-clock"], charts: charts.join(" ") },
-    ...changes.flatMap(({ label, choices }) =>
-      [{ change: label.text, aside: label.aside }, ...choices.map(ofChoice)]),
+    { "max-changes": alert.props["data-max-changes"] },
+    ...changes.flatMap(({ label, about, choices }) =>
+      [{ change: label.text, aside: label.aside, about }, ...choices.map(ofChoice)]),
   ];
 }
 

@@ -1,10 +1,10 @@
 // What the reader has chosen and achieved in an incident.
 
-import { fixFields, isEqual, selectionFields } from "../saved/records.js";
+import { distinct, fixFields, isEqual, selectionFields } from "../saved/records.js";
 import { editOf, excludes, hasEdit } from "./markup.js";
 
 /** @import { ElementWork } from "../saved/element-work.js" */
-/** @import { Change, Choice } from "./markup.js" */
+/** @import { Change, Choice, IncidentSource } from "./markup.js" */
 
 /**
  * A choice is stored as its edit, so an author can reorder, add and translate choices. Each tab has
@@ -15,14 +15,18 @@ export class Attempt {
   #chosen;
   /** @type {Choice[]} */
   #displaced = [];
+  /** @type {string[][]} the edits of each replay that has failed on this visit */
+  #failed = [];
 
   /**
-   * @param {Pick<ElementWork, "attempt" | "updateAttempt">} work
-   * @param {Change[]} changes
+   * @param {ElementWork} work
+   * @param {Pick<IncidentSource, "changes" | "maxChanges">} incident
    */
-  constructor(work, changes) {
+  constructor(work, { changes, maxChanges }) {
     /** @readonly */
     this.changes = changes;
+    /** @readonly */
+    this.maxChanges = maxChanges;
     this.#work = work;
     this.#chosen = this.#find(work.attempt.chosen);
   }
@@ -37,10 +41,30 @@ export class Attempt {
     return this.#displaced;
   }
 
-  /** What has solved the incident, the latest first, unless one of its choices no longer exists. */
+  /** The selection may exceed the limit, so that no choice is lost, but cannot be replayed then. */
+  get isOverLimit() {
+    return this.#chosen.length > this.maxChanges;
+  }
+
+  /** What has solved the incident and can still be replayed, the latest first. */
   get fixes() {
-    const { fix, otherFixes } = this.#work.attempt;
-    return this.#findWhole([fix, ...otherFixes]);
+    return this.#findWhole(fixesIn(this.#work.attempt).filter((edits) => !this.#isOutdated(edits)));
+  }
+
+  /** The edits of each fix for another script, goal, limit or list of choices. They still count. */
+  get earlierFixes() {
+    const { attempt, earlierAttempts } = this.#work;
+    const outdated = fixesIn(attempt).filter((edits) => this.#isOutdated(edits));
+    return distinct([...outdated, ...earlierAttempts.flatMap(fixesIn)]);
+  }
+
+  /** The fix that leads back to the debrief. It is empty if there are only earlier fixes. */
+  get fixToResume() {
+    return this.fixes[0] ?? (this.earlierFixes.length > 0 ? [] : undefined);
+  }
+
+  get hasChosenFix() {
+    return fixesIn(this.#work.attempt).some((fix) => areSameChoices(this.#find(fix), this.#chosen));
   }
 
   /** The selections of other tabs and of merged files, apart from the fixes among them. */
@@ -51,7 +75,13 @@ export class Attempt {
   }
 
   get replays() {
-    return this.#work.attempt.replays;
+    const { attempt, earlierAttempts } = this.#work;
+    return earlierAttempts.reduce((sum, { replays }) => sum + replays, attempt.replays);
+  }
+
+  /** The most hints that were open for another of the course's scripts. */
+  get earlierHints() {
+    return Math.max(0, ...this.#work.earlierAttempts.map(({ hintsShown }) => hintsShown));
   }
 
   get hintsShown() {
@@ -87,14 +117,18 @@ export class Attempt {
   }
 
   /**
-   * Keeps choices that have met the goal as a fix, and drops a fix that no longer meets it.
+   * Keeps choices that have met the goal as a fix. A fix that no longer meets it is dropped, but in
+   * the course it becomes one of the earlier fixes.
    * @type {(chosen: Choice[], isSolved: boolean) => void}
    */
   keepVerdict(chosen, isSolved) {
     const edits = chosen.map(editOf);
+    if (!isSolved && this.#work.isCourse) {
+      this.#failed.push(edits);
+      return;
+    }
     this.#work.updateAttempt(({ fix, otherFixes }) => {
-      const others = [fix, ...otherFixes]
-        .filter((other) => !isEqual([...other].sort(), [...edits].sort()));
+      const others = [fix, ...otherFixes].filter((other) => !areSameEdits(other, edits));
       return fixFields(isSolved ? [edits, ...others] : others);
     });
   }
@@ -108,6 +142,7 @@ export class Attempt {
   reset() {
     this.putAllBack();
     this.#work.updateAttempt(() => ({ ...fixFields([]), otherChosen: [], hintsShown: 0 }));
+    this.#work.forgetEarlierFixes();
   }
 
   /**
@@ -123,6 +158,13 @@ export class Attempt {
         .filter((edits) => !areSameChoices(this.#find(edits), previous));
       return selectionFields(chosen.map(editOf), others);
     });
+  }
+
+  /** @param {string[]} edits of a fix for this script */
+  #isOutdated(edits) {
+    const hasLostChoice = this.#find(edits).length < edits.length;
+    return edits.length > this.maxChanges || hasLostChoice && this.#work.isCourse
+      || this.#failed.some((failed) => areSameEdits(failed, edits));
   }
 
   /**
@@ -143,6 +185,12 @@ export class Attempt {
       choices.filter(hasEdit).find((choice) => edits.includes(editOf(choice))) ?? []);
   }
 }
+
+/** @param {ElementWork["attempt"]} record */
+const fixesIn = ({ fix, otherFixes }) => [fix, ...otherFixes].filter(({ length }) => length > 0);
+
+/** @type {(a: string[], b: string[]) => boolean} */
+const areSameEdits = (a, b) => isEqual([...a].sort(), [...b].sort());
 
 /** @type {(a: Choice[], b: Choice[]) => boolean} */
 export const areSameChoices = (a, b) =>

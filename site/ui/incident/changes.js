@@ -3,6 +3,7 @@
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/shapes.js";
+import { overLimitText } from "./choice-text.js";
 import { hasEdit, labelText } from "./markup.js";
 
 /** @import { Child } from "../dom.js" */
@@ -22,7 +23,8 @@ const breakable = (text) => text.match(/[^.]*\.|[^.]+/g)?.map((part) => [part, h
  * @type {(parts: Uses, change: Change) => Child}
  */
 function changeView({ t, attempt, context }, change) {
-  const { label, choices } = change;
+  const { label, about, choices } = change;
+  const aboutId = about ? `about-${attempt.changes.indexOf(change)}` : null;
   const original = /** @type {Choice} */ (choices.find((choice) => !hasEdit(choice)));
   const selected = choices.find((choice) => attempt.chosen.includes(choice)) ?? original;
   const isChanged = selected !== original;
@@ -44,7 +46,16 @@ function changeView({ t, attempt, context }, change) {
       selected.label.aside && h("small", null, selected.label.aside),
       h("b", null, selected.label.text)),
     icon("down", 14),
-    h("select", { "aria-label": labelText(label), value, onchange }, options));
+    about && h("small",
+      { "id": aboutId, "class": "change-about", "dir": "auto", "aria-hidden": true }, about),
+    h("select", { "aria-label": labelText(label), "aria-describedby": aboutId, value, onchange },
+      options));
+}
+
+/** @type {(parts: Uses) => Child} */
+function limitView({ t, attempt: { chosen: { length: count }, maxChanges: max } }) {
+  return max < Infinity && h("span", { "class": "changes-limit", "aria-live": "polite" },
+    t(count > 0 ? "incident.limit.used" : "incident.limit", { count, max }));
 }
 
 /** @type {(parts: Uses) => Child} */
@@ -59,13 +70,17 @@ export function changesView(parts) {
     context.update();
   };
   const names = attempt.changesMadeBy(attempt.displaced).map(({ change }) => change.label.text);
-  return h("div", { class: "card changes", part: "controls" },
+  const classes = attempt.isOverLimit ? "card changes is-over-limit" : "card changes";
+  return h("div", { class: classes, part: "controls" },
     h("div", { class: "changes-head" },
       h("b", { tabindex: -1 }, t("incident.changes")),
+      limitView(parts),
       attempt.chosen.length > 0
         && button([icon("undo", 16), t("incident.put-back")], putBack, { class: "tool" })),
+    h("p", { class: "changes-question" }, t("incident.question")),
     h("ul", { "aria-label": t("incident.changes") },
       attempt.changes.map((change) => changeView(parts, change))),
-    h("p", { "class": "changes-note", "aria-live": "polite" },
-      names.length > 0 && t("incident.displaced", { names: names.join(", ") })));
+    h("p", { "class": "changes-note", "aria-live": "polite", "tabindex": -1 },
+      names.length > 0 && `${t("incident.displaced", { names: names.join(", ") })} `,
+      attempt.isOverLimit && overLimitText(t, attempt)));
 }

@@ -45,3 +45,32 @@ export function goalsView(t, { shown, original, lastReplay, isSolved }, clock, c
     h("ul", { "aria-label": t("incident.goals") }, items),
   ];
 }
+
+/**
+ * Returns the goals that end differently in a replay, apart from those that both runs meet.
+ * @param {IncidentGoal[]} original
+ * @param {IncidentGoal[]} replayed
+ */
+export const changedGoals = (original, replayed) => replayed.flatMap((goal, i) => {
+  const from = pointAt(original[i] ?? goal, Infinity);
+  const to = pointAt(goal, Infinity);
+  const hasFlipped = from.state !== to.state;
+  if (!hasFlipped && (to.state === "met" || from.text === to.text)) return [];
+  const kind = hasFlipped ? `now-${to.state}` : "still-missed";
+  return [{ kind, label: goal.label, values: `${from.text} → ${to.text}` }];
+});
+
+/**
+ * Says what a failed replay has changed.
+ * @param {Translate} t
+ * @param {IncidentSession} session
+ */
+export function comparisonView(t, { original, lastReplay }) {
+  if (!original?.incident || !lastReplay?.answer.incident) return null;
+  const lines = changedGoals(original.incident.goals, lastReplay.answer.incident.goals)
+    .map(({ kind, label, values }) => h("p", null,
+      t(`incident.compared.${kind}`), " ", h("bdi", null, label), " ",
+      h("span", null, `(${values})`)));
+  return h("div", { class: "comparison" }, h("b", null, t("incident.compared")),
+    lines.length > 0 ? lines : h("p", null, t("incident.compared.same")));
+}

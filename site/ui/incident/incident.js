@@ -57,7 +57,7 @@ export class Incident {
     const { charts: firstCharts, clockMs } = markup;
 
     const work = new ElementWork(addressOf(host, course), { ...source, ...SAVED_AS });
-    const attempt = new Attempt(work, markup.changes);
+    const attempt = new Attempt(work, markup);
     const hints = new Hints(context, source.hints, work,
       { shown: attempt.hintsShown, onOpen: (count) => attempt.keepHintsShown(count) });
     const session = new IncidentSession({ context, lesson: source, markup, attempt,
@@ -124,6 +124,7 @@ export class Incident {
   }
 
   clear() {
+    this.#session.stopReview();
     this.#player.pause();
   }
 
@@ -147,6 +148,9 @@ export class Incident {
     const made = this.#attempt.changesMadeBy(this.#session.lastReplay?.chosen ?? []);
     const changes = made.map(({ change, from, to }) =>
       ({ label: labelText(change.label), from: from.label.text, to: to.label.text }));
-    return { ...withoutSteps(), ...this.#hints.report, replays: this.#attempt.replays, changes };
+    const { report } = this.#hints;
+    const { replays, earlierHints } = this.#attempt;
+    const hintsOpened = Math.min(report.hints, Math.max(report.hintsOpened, earlierHints));
+    return { ...withoutSteps(), ...report, hintsOpened, replays, changes };
   }
 }

@@ -10,9 +10,9 @@ import { asWritten } from "../source/writing.js";
 import { icon } from "../stage/shapes.js";
 import { areSameChoices } from "./attempt.js";
 import { changesView } from "./changes.js";
+import { choiceNames } from "./choice-text.js";
 import { explanationView, resultView, takeAwayView } from "./debrief.js";
 import { BULB } from "./icons.js";
-import { labelText } from "./markup.js";
 
 /** @import { Child, VNode } from "../dom.js" */
 /** @import { Context, RecordedRun, Translate } from "../types.js" */
@@ -55,20 +55,20 @@ export class IncidentLayout {
     const parts = this.#parts;
     const { context, markup, player, runBar, evidence, goals } = parts;
     const { lastReplay, isSolved } = parts.session;
-    const debriefed = isSolved ? lastReplay : null;
+    const hasResult = isSolved || lastReplay !== null;
     player.prepare({ empty: this.#emptyStage() });
-    return h("div", { class: debriefed ? "incident is-solved" : "incident" },
+    return h("div", { class: isSolved ? "incident is-solved" : "incident" },
       h("div", { class: "incident-columns" },
         h("div", { class: "incident-brief" },
           h("slot", { name: "heading" }),
-          !debriefed && h("div", { class: "words incident-alert", part: "task" },
+          !isSolved && h("div", { class: "words incident-alert", part: "task" },
             asWritten(context, "alert", [markup.alert])),
           this.#resumingNote(),
-          h("div", { class: lastReplay ? "card standing" : "standing" },
-            lastReplay && resultView(parts, lastReplay),
-            debriefed && this.#saveWarning(),
-            goals.view(),
-            debriefed && explanationView(parts, debriefed))),
+          h("div", { class: hasResult ? "card standing" : "standing" },
+            hasResult && resultView(parts),
+            isSolved && this.#saveWarning(),
+            (lastReplay || !isSolved) && goals.view(),
+            isSolved && explanationView(parts, lastReplay))),
         h("div", { class: "incident-scene" },
           this.#runSwitch(),
           h("div", { class: "card" },
@@ -76,13 +76,13 @@ export class IncidentLayout {
               player.recording && runBar.view())),
           player.recording && h("div", { class: "card" }, evidence.view())),
         h("div", { class: "incident-actions", key: isSolved },
-          debriefed ? this.#onwardView(debriefed) : this.#actionsView())));
+          isSolved ? this.#onwardView(lastReplay) : this.#actionsView())));
   }
 
-  /** After a reload, the original shows until the engine has judged the saved fix. */
+  /** After a reload, the original shows until the saved fix's debrief is ready. */
   #resumingNote() {
     const { t, session, context: { controller } } = this.#parts;
-    const isDue = session.unjudgedFix && !this.#isWaiting;
+    const isDue = session.unopenedFix && !this.#isWaiting;
     return isDue && controller.isBusy
       && h("p", { class: "resuming", role: "status" }, t("incident.resuming"));
   }
@@ -114,7 +114,7 @@ export class IncidentLayout {
   #actionsView() {
     const { t, hints, attempt, session: { percent }, context: { controller } } = this.#parts;
     const isReplaying = this.#isWaiting || percent !== null;
-    const [fix] = attempt.fixes;
+    const fix = attempt.fixToResume;
     return [
       changesView(this.#parts),
       h("div", { class: "replay-bar task" },
@@ -143,9 +143,9 @@ export class IncidentLayout {
 
   /**
    * Offers the reader's other fixes: earlier ones, and those from another tab or a file.
-   * @param {Replay} replay
+   * @param {Choice[]} chosen the fix that is shown
    */
-  #otherFixesView({ chosen }) {
+  #otherFixesView(chosen) {
     const { t, attempt } = this.#parts;
     const others = attempt.fixes.filter((fix) => !areSameChoices(fix, chosen));
     return others.length > 0 && h("div", { class: "other-fixes" },
@@ -168,8 +168,7 @@ export class IncidentLayout {
 
   /** @param {Choice[]} chosen */
   #nameOf(chosen) {
-    return this.#parts.attempt.changesMadeBy(chosen)
-      .map(({ change, to }) => `${labelText(change.label)}: ${to.label.text}`).join("; ");
+    return choiceNames(this.#parts.attempt, chosen).join("; ");
   }
 
   #saveWarning() {
@@ -190,13 +189,13 @@ export class IncidentLayout {
     const idle = hint() || t("incident.how");
     // The engine may load while the reader studies the recorded run, and nobody waits for it.
     const isPreloading = controller.state === "loading" && original !== null
-      && !this.#isWaiting && attempt.fixes.length === 0;
+      && !this.#isWaiting && !attempt.fixToResume;
     const isRelevant = isVerdict ? isCurrent : !isPreloading;
     if (isRelevant) return statusLine(controller, idle);
     return statusLine({ state: "idle", status: "", alert: controller.alert }, idle);
   }
 
-  /** @param {Replay} replay */
+  /** @param {Replay | null} replay */
   #onwardView(replay) {
     const { t, session } = this.#parts;
     const tryAnother = () => {
@@ -207,8 +206,8 @@ export class IncidentLayout {
       h("slot", { name: "onward" }),
       button([icon("restart", 16), t("incident.try-another")], tryAnother,
         { class: "tool try-another" }),
-      this.#otherFixesView(replay),
-      takeAwayView(this.#parts, replay.answer.script, this.#panels),
+      this.#otherFixesView(replay?.chosen ?? []),
+      takeAwayView(this.#parts, replay, this.#panels),
     ];
   }
 
@@ -216,6 +215,7 @@ export class IncidentLayout {
     const { attempt, context } = this.#parts;
     this.#lacksChange = attempt.chosen.length === 0;
     if (this.#lacksChange) context.update();
+    else if (attempt.isOverLimit) this.#reveal(".changes-note");
     else void this.#awaitResult(context.run());
   }
 

@@ -18,13 +18,14 @@ import { dedent, descendants, namesIn, partsOf, textOf } from "../source/lesson.
  * @property {string} run the lines of data-run, without a final newline
  * @property {Content} cost its own, or else that of its change
  */
-/** @typedef {{ node: Markup, label: Label, choices: Choice[] }} Change */
+/** @typedef {{ node: Markup, label: Label, about: string, choices: Choice[] }} Change */
 /**
  * @typedef {object} IncidentSource
  * @property {Markup} alert
  * @property {string} at the time of the alert, which the engine parses
  * @property {number | null} clockMs the time of day at the script's start
  * @property {string[]} charts those that come first
+ * @property {number} maxChanges in one replay; Infinity if there is no limit
  * @property {Change[]} changes
  */
 
@@ -33,7 +34,9 @@ const CLOCK = /^([01]?\d|2[0-3]):([0-5]\d)$/;
 const FOREIGN_SLOTS = ["step", "slider", "task", "solution", "expected"];
 const FOREIGN_ATTRIBUTES = ["solution", "commands", "expected"];
 /** @type {Record<string, string[]>} The slots that each part may contain. */
-const INNER_SLOTS = { alert: [], hint: [], cost: [], choice: ["cost"], change: ["choice", "cost"] };
+const INNER_SLOTS = {
+  alert: [], hint: [], about: [], cost: [], choice: ["cost"], change: ["about", "choice", "cost"],
+};
 
 /** @type {(parent: Markup, slot: string) => Markup[]} */
 const slotted = (parent, slot) => partsOf(parent).filter(({ props }) => props.slot === slot);
@@ -87,7 +90,7 @@ function readChange(node) {
     run: readLines(choice.props["data-run"]),
     cost: costOf(choice) ?? costOf(node) ?? [],
   }));
-  return { node, label: readLabel(bold), choices };
+  return { node, label: readLabel(bold), about: plainText(slotted(node, "about")), choices };
 }
 
 /**
@@ -99,11 +102,13 @@ export function readIncident(element) {
   const [alert] = slotted(element, "alert");
   if (!alert) return null;
   const clock = CLOCK.exec(alert.props["data-clock"]?.trim() ?? "");
+  const limit = alert.props["data-max-changes"]?.trim() ?? "";
   return {
     alert,
     at: alert.props["data-at"]?.trim() ?? "",
     clockMs: clock && (Number(clock[1]) * 60 + Number(clock[2])) * 60_000,
     charts: namesIn(alert.props["data-charts"] ?? ""),
+    maxChanges: /^[1-9]\d*$/.test(limit) ? Number(limit) : Infinity,
     changes: slotted(element, "change").map(readChange),
   };
 }
@@ -164,11 +169,11 @@ export function incidentMistake(t, element, { script, goal }) {
       .find(({ props }) => props.slot === "change" || props.slot === "alert");
     return orphan ? mistake(orphan, "slot", "incident.bad.no-alert") : null;
   }
-  const { alert, at, clockMs, charts, changes } = incident;
+  const { alert, at, clockMs, charts, maxChanges, changes } = incident;
   const [, secondAlert] = slotted(element, "alert");
   const [foreignSlot] = FOREIGN_SLOTS.flatMap((slot) => slotted(element, slot));
   const foreignAttribute = FOREIGN_ATTRIBUTES.find((name) => element.props[name]);
-  const [stray] = ["choice", "cost"].flatMap((slot) => slotted(element, slot));
+  const [stray] = ["about", "choice", "cost"].flatMap((slot) => slotted(element, slot));
   const unclosed = descendants(element).find(isUnclosed);
 
   if (secondAlert) return mistake(secondAlert, "slot", "incident.bad.second-alert");
@@ -179,6 +184,9 @@ export function incidentMistake(t, element, { script, goal }) {
   if (!at) return mistake(alert, "data-at", "incident.bad.no-time");
   if (alert.props["data-clock"] && clockMs === null) {
     return mistake(alert, "data-clock", "incident.bad.clock");
+  }
+  if (alert.props["data-max-changes"] !== undefined && maxChanges === Infinity) {
+    return mistake(alert, "data-max-changes", "incident.bad.max-changes");
   }
   const unknownChart = charts.find((name) => !chartNames().includes(name));
   if (unknownChart) {
@@ -243,13 +251,13 @@ export function replayRequest({ at }, goal, chosen, lang) {
 }
 
 /**
- * Returns the request that tries each choice alone.
+ * Returns the request that checks the incident and its choices.
  * @param {IncidentSource} incident
  * @param {string} goal
  */
-export function checkRequest({ at, changes }, goal) {
+export function checkRequest({ at, maxChanges, changes }, goal) {
   /** @type {Record<string, string>} */
-  const request = { incident: "check", goal, alert: at };
+  const request = { incident: "check", goal, alert: at, maxChanges: `${maxChanges}` };
   for (const [i, { choices }] of changes.entries()) {
     for (const [j, { set, run }] of choices.entries()) {
       request[`set.${i}.${j}`] = set;

@@ -15,7 +15,7 @@ let queue = Promise.resolve();
  * @param {Context["engine"]} engine
  * @param {string} script the author's
  * @param {IncidentRequest} request
- * @param {Call & { onPercent: (percent: number) => void }} options
+ * @param {Call & { onPercent: (percent: number) => void | Promise<void> }} options
  * @returns {Promise<PlaygroundAnswer | Refusal>}
  */
 export function callReplay(engine, script, request, { onPercent, ...call }) {
@@ -23,12 +23,12 @@ export function callReplay(engine, script, request, { onPercent, ...call }) {
   delete call.onPhase; // The phases of each slice would take the place of the percentage.
   const finished = queue.then(async () => {
     signal.throwIfAborted();
-    onPercent(0);
+    await onPercent(0);
     for (;;) {
       const reply = await callPlayground(engine, script, request, call);
       signal.throwIfAborted();
       if (!("progress" in reply)) return reply;
-      onPercent(Number(reply.progress));
+      await onPercent(Number(reply.progress));
     }
   });
   queue = finished.catch(() => {});

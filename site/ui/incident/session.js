@@ -6,23 +6,29 @@ import { IDLE } from "../controller.js";
 import { translator } from "../i18n.js";
 import { resultOf } from "../session/runs.js";
 import { areSameChoices } from "./attempt.js";
+import { overLimitText, quotedNames } from "./choice-text.js";
 import { replayRequest } from "./markup.js";
 import { callReplay } from "./replay.js";
+import { findClash, findNeedless } from "./subsets.js";
 
 /** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
 /** @import { Call, Context, Outcome, RecordedRun } from "../types.js" */
 /** @import { Attempt } from "./attempt.js" */
 /** @import { Choice, IncidentSource } from "./markup.js" */
+/** @import { Judge, Needless } from "./subsets.js" */
 
-/** @typedef {{ chosen: Choice[], answer: PlaygroundAnswer }} Replay */
+/** @typedef {{ chosen: Choice[], answer: PlaygroundAnswer, needless?: Needless }} Replay */
 /**
  * @typedef {object} Options
- * @property {Pick<Context, "engine" | "controller" | "lang" | "run">} context
+ * @property {Pick<Context, "engine" | "controller" | "lang" | "run" | "update">} context
  * @property {{ script: string, goal: string }} lesson
  * @property {IncidentSource} markup
  * @property {Attempt} attempt
  * @property {(run: RecordedRun, atMs?: number) => void} onShow without a time, the playhead stays
  */
+
+/** Lets the browser draw and handle input, even where the engine has no worker. */
+const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
 export class IncidentSession {
   #options;
@@ -40,6 +46,11 @@ export class IncidentSession {
   /** @type {Choice[] | null} a saved fix, which the next run judges in place of the selection */
   #resumed = null;
   #outcome = IDLE;
+  /** The debrief is open because of an earlier fix, which has no replay. */
+  #showsEarlierFix = false;
+  #hasShownDebrief = false;
+  /** Ends the search for needless changes. */
+  #review = new AbortController();
 
   /** @param {Options} options */
   constructor(options) {
@@ -65,19 +76,20 @@ export class IncidentSession {
     return this.#percent;
   }
 
-  /** The last replay has met the goal. */
+  /** The last replay has met the goal, or the reader has returned to an earlier fix. */
   get isSolved() {
+    if (this.#showsEarlierFix) return true;
     return this.#lastReplay !== null && this.#lastReplay === this.#solvingReplay;
   }
 
-  /** The saved fix that the engine has yet to judge on this visit. */
-  get unjudgedFix() {
-    return this.#solvingReplay ? undefined : this.#options.attempt.fixes[0];
+  /** The saved fix whose debrief has yet to open on this visit. */
+  get unopenedFix() {
+    return this.#hasShownDebrief ? undefined : this.#options.attempt.fixToResume;
   }
 
-  /** Shows the alert. If the reader has solved the incident before, the engine judges that fix. */
+  /** Shows the alert, or the debrief if the reader has solved the incident before. */
   open() {
-    if (this.unjudgedFix) return this.resume(this.unjudgedFix);
+    if (this.unopenedFix) return this.resume(this.unopenedFix);
     return this.#options.context.controller.run(async (call) => {
       if (!this.#original) this.takeOriginal(await this.#compute([], call));
       return this.#outcome;
@@ -86,7 +98,7 @@ export class IncidentSession {
 
   /**
    * Returns to the debrief of a fix that has worked. This does not count as a replay.
-   * @param {Choice[]} fix
+   * @param {Choice[]} fix empty for the earlier fixes
    */
   async resume(fix) {
     this.#resumed = fix;
@@ -105,6 +117,8 @@ export class IncidentSession {
     const solving = this.#solvingReplay;
     const chosen = resumed ?? attempt.chosen;
     this.#resumed = null;
+    if (!resumed && attempt.isOverLimit) throw klogError("usage", overLimitText(this.#t, attempt));
+    this.stopReview();
     if (chosen.length > 0 && !this.#original) this.takeOriginal(await this.#compute([], call));
     const isKnown = resumed && solving && areSameChoices(resumed, solving.chosen);
     const answer = isKnown ? solving.answer : await this.#compute(chosen, call);
@@ -116,6 +130,11 @@ export class IncidentSession {
       if (!resumed) attempt.countReplay();
       this.#takeReplay({ chosen, answer });
     }
+    if (resumed && !this.isSolved && attempt.earlierFixes.length > 0) {
+      this.#showAlert();
+      this.#showsEarlierFix = true;
+    }
+    this.#hasShownDebrief ||= this.isSolved;
     this.#outcome = this.#verdict();
     return { ...resultOf(answer), ...this.#outcome };
   }
@@ -139,15 +158,20 @@ export class IncidentSession {
   /** Leaves the debrief for the original incident, and puts the fix's changes back. */
   tryAnother() {
     const { attempt } = this.#options;
-    if (attempt.fixes.some((fix) => areSameChoices(fix, attempt.chosen))) attempt.putAllBack();
+    if (attempt.hasChosenFix) attempt.putAllBack();
     this.#showAlert();
   }
 
   reset() {
     this.#options.attempt.reset();
     this.#solvingReplay = null;
+    this.#hasShownDebrief = false;
     this.#outcome = IDLE;
     this.#showAlert();
+  }
+
+  stopReview() {
+    this.#review.abort();
   }
 
   /** @returns {Outcome} */
@@ -175,23 +199,68 @@ export class IncidentSession {
       const reply = await callReplay(engine, lesson.script, request, { ...call, onPercent });
       if (!("refusal" in reply) && reply.incident) return reply;
       console.warn("kaen-log:", "refusal" in reply ? reply.refusal : reply.errors);
-      const key = isOriginal ? "incident.cannot-open" : "incident.cannot-replay";
-      throw klogError("usage", this.#t(key), {}, "script");
+      throw klogError("usage", await this.#refusalText(chosen, call), {}, "script");
     } finally {
       this.#percent = null;
     }
   }
 
+  /** @type {(chosen: Choice[], call: Call) => Promise<string>} */
+  async #refusalText(chosen, call) {
+    const t = this.#t;
+    if (chosen.length === 0) return t("incident.cannot-open");
+    const clash = await findClash(chosen, this.#judge(call));
+    const names = quotedNames(t, this.#options.attempt, clash);
+    return t(clash.length > 1 ? "incident.clash" : "incident.cannot-replay", { names });
+  }
+
   /** @param {Replay} replay */
   #takeReplay(replay) {
     this.#lastReplay = replay;
+    this.#showsEarlierFix = false;
     if (replay.answer.goal?.holds) this.#solvingReplay = replay;
     this.#options.attempt.keepVerdict(replay.chosen, this.isSolved);
     this.show(replay.answer, Infinity);
+    if (this.isSolved && replay.chosen.length > 1) void this.#reviewFix(replay);
+  }
+
+  /**
+   * Looks for needless changes, while the reader already has the verdict.
+   * @param {Replay} replay
+   */
+  async #reviewFix(replay) {
+    this.#review = new AbortController();
+    const { signal } = this.#review;
+    // Aborting a call would end the worker, so a review stops only between two slices.
+    const call = { signal: new AbortController().signal };
+    const judge = this.#judge(call, async () => {
+      await nextTask();
+      signal.throwIfAborted();
+    });
+    replay.needless = { kind: "pending", choices: [] };
+    try {
+      replay.needless = await findNeedless(replay.chosen, judge);
+    } catch {
+      replay.needless = { kind: "unknown", choices: [] };
+    }
+    this.#options.context.update();
+  }
+
+  /** @type {(call: Call, beforeSlice?: () => Promise<void>) => Judge} */
+  #judge(call, beforeSlice = nextTask) {
+    const { lesson: { script, goal }, markup, context: { engine, lang } } = this.#options;
+    return async (chosen) => {
+      const request = { ...replayRequest(markup, goal, chosen, lang), incident: "verdict" };
+      const reply = await callReplay(engine, script, request, { ...call, onPercent: beforeSlice });
+      if ("refusal" in reply) return "refused";
+      return reply.goal?.holds ? "met" : "missed";
+    };
   }
 
   #showAlert() {
+    this.stopReview();
     this.#lastReplay = null;
+    this.#showsEarlierFix = false;
     if (this.#original) this.show(this.#original, this.#original.incident?.alertMs ?? 0);
   }
 }

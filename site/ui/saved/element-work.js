@@ -2,7 +2,7 @@
 
 import { checksum } from "../checksum.js";
 import { attemptKey, elementKey, guessKey, helpKey, stampKey } from "./keys.js";
-import { addHelp, parseAttempt, parseHelp } from "./records.js";
+import { addHelp, fixFields, parseAttempt, parseHelp } from "./records.js";
 import { SavedScript } from "./script.js";
 import { browserStore } from "./storage.js";
 
@@ -79,6 +79,8 @@ export class ElementWork {
     this.#key = identity.key;
     this.#version = identity.version;
     /** @readonly */
+    this.isCourse = address.isCourse;
+    /** @readonly */
     this.script = new SavedScript(store, { ...identity, route: address.route });
   }
 
@@ -108,6 +110,24 @@ export class ElementWork {
       const changed = JSON.stringify({ ...stored, ...change(stored) });
       return changed === JSON.stringify(stored) ? text : changed;
     });
+  }
+
+  /** The attempts at the course's other scripts. An author's edit starts an incident afresh. */
+  get earlierAttempts() {
+    return this.#earlierAttemptKeys.map((key) => parseAttempt(this.#store.read(key)));
+  }
+
+  forgetEarlierFixes() {
+    for (const key of this.#earlierAttemptKeys) {
+      this.#store.update(key,
+        (text) => JSON.stringify({ ...parseAttempt(text), ...fixFields([]) }));
+    }
+  }
+
+  get #earlierAttemptKeys() {
+    if (!this.isCourse) return [];
+    const current = attemptKey(this.#key, this.#version);
+    return this.#store.keys(attemptKey(this.#key, "")).filter((key) => key !== current);
   }
 
   /** @param {string} id of a question */
