@@ -4,6 +4,8 @@ import { expect } from "@playwright/test";
 
 import { test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
+import { EXAMPLE } from "../support/incident.js";
+import { openLesson } from "../support/playground.js";
 
 test("a switch replays the busy kitchen with either protocol @smoke", async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -44,10 +46,19 @@ test("on a phone, the chart comes back into view after the guess", async ({ page
 });
 
 test("in an incident, the consumer protocol undoes a classic setting", async ({ page, site }) => {
-  await page.goto(`${site.url}en/on-call-stalled-kitchens.html`);
+  const changes = `
+    <p slot="change"><b>session.timeout.ms</b><span slot="choice">45000</span>
+      <span slot="choice" data-set="@mailer session.timeout.ms=10000">10000</span>
+      <span slot="cost">More rebalances.</span></p>
+    <p slot="change"><b>group.protocol</b><span slot="choice">classic</span>
+      <span slot="choice"
+        data-set="@mailer group.protocol=consumer !session.timeout.ms">consumer</span>
+      <span slot="cost">Newer brokers.</span></p>`;
+  await openLesson({ page, site },
+    EXAMPLE.replace(/consumer mailer1.*/, "$& # @mailer").replace("</div>", `${changes}</div>`));
   const timeout = page.getByRole("combobox", { name: "session.timeout.ms" });
   const original = await timeout.inputValue();
-  await timeout.selectOption({ label: "10000 (10 s)" });
+  await timeout.selectOption({ label: "10000" });
   await page.getByRole("combobox", { name: "group.protocol" }).selectOption({ label: "consumer" });
   await expect(timeout).toHaveValue(original);
   await expect(page.getByText("a change to session.timeout.ms")).toBeVisible();

@@ -98,7 +98,7 @@ for (const [prefix, views] of Object.entries(VIEWS)) {
       .filter((name) => name !== "flags" || prefix === "KlogDemo");
     assert.deepEqual(namesOf(element.cssParts), parts);
     const slotName =
-      /(?:slotted\((?:element, |parent, )?|lines\(|slot === |"slot", \{ name: )"(\w+)"/g;
+      /(?:slotted\((?:element, |parent, |node, )?|lines\(|slot === |"slot", \{ name: )"(\w+)"/g;
     assert.deepEqual(namesOf(element.slots), ["", ...matches(sourceOf(...views), slotName)]);
   });
 
