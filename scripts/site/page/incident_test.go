@@ -98,9 +98,9 @@ func TestAnIncidentBecomesAnElementWithARecordedRun(t *testing.T) {
 	page := string(files["en/on-call-late.html"])
 	wants(t, page, `href="on-call.html" aria-current="true"`, "incident 1 of 1", "Medium · 5 min",
 		`<div slot="alert" data-at="10s" data-clock="19:00" data-charts="lag" data-max-changes="2">`,
-		`<p>The alert.`, `<span slot="about">How fast it cooks.</span>`,
+		`<p>The alert.`,
 		`<pre slot="goal">expect acknowledged-count=44..99 # Take orders.`,
-		`<span slot="choice">slow</span>`,
+		`<span slot="about">How fast it cooks.</span>`, `<span slot="choice">slow</span>`,
 		`<span slot="choice" data-set="@cook --rate 20/s">fast <small>20/s</small></span>`,
 		`<span slot="cost">Secret cost.</span>`, `<div slot="onward">`, `href="lesson.html"`,
 		"All incidents", `rel="prev" href="on-call.html"`)
@@ -117,8 +117,8 @@ func TestWithoutScriptsAnIncidentShowsItsEvidenceAndFoldsItsAnswers(t *testing.T
 	page := string(renderWithIncident(t, testAssets)["en/on-call-late.html"])
 	_, plain, _ := strings.Cut(page, "</klog-playground>")
 	open, folded, _ := strings.Cut(plain, `<details class="spoiler">`)
-	wants(t, open, "<li>Take orders.</li>", "slow (now) · fast", "Lag (highest: ", "Stable",
-		"CURRENT-OFFSET", "Isr", "The log of cook", "19:00:0", "How fast it cooks.", "at most 2")
+	wants(t, open, "<li>Take orders.</li>", "at most 2", "slow (now) · fast", "How fast it cooks.",
+		"Lag (highest: ", "Stable", "CURRENT-OFFSET", "Isr", "The log of cook", "19:00:0")
 	wants(t, folded, "First hint.", "Secret cause.", "Secret evidence.", `href="lesson.html"`)
 	spoiler := regexp.MustCompile(`Secret|hint|lesson\.html|--rate|19:00:1[12]`).FindString(open)
 	if spoiler != "" {
