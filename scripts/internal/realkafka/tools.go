@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"kaenlog/scripts/internal/procgroup"
 )
 
 // toolClasses has the main class that each script in Kafka's bin folder runs.
@@ -47,6 +49,7 @@ func StartTools(dir string) (*Tools, error) {
 		return nil, err
 	}
 	cmd.Dir, cmd.Stderr = dir, os.Stderr
+	procgroup.NewSession(cmd) // or a cluster's JVMs can starve a tool until it times out
 	requests, err := cmd.StdinPipe()
 	if err != nil {
 		return nil, err

@@ -42,7 +42,7 @@ func (p *plan) tolerance(name string, q question, attempt recording.Facts) int64
 		if q.has("--partition") {
 			rate /= float64(p.partitions)
 		}
-		return int64(math.Ceil(rate * float64(ms) / 1000)) + pollSlack(name, q)
+		return int64(math.Ceil(rate*float64(ms)/1000)) + pollSlack(name, q)
 	}
 	return 0
 }

@@ -148,7 +148,7 @@ async function solveCourseIncident(page, others = []) {
   const element = page.locator("klog-playground");
   const menus = element.getByRole("list", { name: text("en", "incident.changes") })
     .getByRole("combobox");
-  for (const each of [kafka.fix, ...others]) {
+  for (const each of [kafka.fixes[0], ...others]) {
     const [change, choice] = each.split("=");
     const row = changes.findIndex(({ name }) => name === change);
     const choices = readContent("changes")[change].choices
