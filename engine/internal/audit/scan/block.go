@@ -1,6 +1,9 @@
 package scan
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Block keeps the entries of one object together. In code it is a pair of brackets or a variable.
 // Elsewhere it is a YAML mapping, a command, or one client's log. Block 0 stands for none.
@@ -28,10 +31,14 @@ func (s *scanner) newBlock(b Block, line int) int {
 
 var (
 	setter     = Pattern(`(?i)(^|\.)(put|set|add|with|update|load|insert|append|push)\w*$`)
-	copier     = Pattern(`(?i)(^|\.)(putAll|update|load|bind|merge|assign|build\w+Properties)$`)
+	copier     = Pattern(`(?i)(^|\.)(putAll|update|load|bind|(deep_)?merge|assign|build\w+Properties)$`)
 	mapLiteral = Pattern(`^(\{|\w*[mM]apOf\()$`)
 	logger     = Pattern(`(?i)(^|\.)_?(log|logger|logging|slog|console)\.|print(f|ln)?$|errorf$`)
-	branch     = Pattern(`^[\s}]*(if|else|elif|elsif|unless|switch|case|default|when|match)\b`)
+	branch     = Pattern(`^[\s}]*(if|else|elif|elsif|unless|switch|case|default|when|match)\b|` +
+		`\?\.(let|also) ?\{`)
+
+	// scopeFunction matches those of Kotlin and Groovy, in whose body put(…) needs no receiver.
+	scopeFunction = Pattern(`(^|\.)(apply|run|with|tap|buildMap)$`)
 )
 
 // frame is an open bracket.
@@ -39,6 +46,7 @@ type frame struct {
 	block       int
 	isBody      bool     // it holds statements, and not the parts of a value
 	isBranch    bool     // the body of an if or the like
+	isScope     bool     // the body of a scopeFunction
 	isCondition bool     // within that of an if, where C and C++ set a value and test the result
 	isMessage   bool     // within a call that logs or prints
 	target      int      // the variable that the current statement assigns to
@@ -72,6 +80,7 @@ func (n *nesting) advance(i int) {
 	if t.is(";") || t.startsLine && !t.is(".", "{") && !n.at(i-1).is("=", ":=", ".") {
 		top.target = 0
 	}
+	n.noteMerge(i)
 	switch {
 	case t.is("(", "[", "{"):
 		n.open(i)
@@ -90,6 +99,9 @@ func (n *nesting) advance(i int) {
 // callee returns the index of the name before a bracket, which type arguments may follow.
 func (n *nesting) callee(bracket int) int {
 	closer := n.at(bracket - 1).text
+	if closer == "!" && copier().MatchString(n.at(bracket-2).text) { // Ruby's merge!(…)
+		return bracket - 2
+	}
 	if closer != ">" && (closer != "]" || !n.at(bracket).is("(")) {
 		return bracket - 1
 	}
@@ -133,6 +145,10 @@ func (n *nesting) open(i int) {
 	if !f.isBody || before.is(".") { // such as Kotlin's .apply { … }
 		b.Owner = n.ownerOf(callee, i)
 	}
+	f.isScope = bracket.is("{") && scopeFunction().MatchString(name.text)
+	if f.isScope && b.Owner == 0 {
+		b.Owner = n.variables[withoutLastName(name.text)]
+	}
 	if !f.isBody && name.isWord() && copier().MatchString(name.text) {
 		n.noteCopy(&b, name, n.at(i+1))
 	}
@@ -170,9 +186,25 @@ func (n *nesting) ownerOf(callee, bracket int) int {
 	case strings.HasSuffix(name.text, "conf_set"): // C's rd_kafka_conf_set(conf, …)
 		return n.variable(n.at(bracket + 1).text)
 	case isSetter, name.is("this"):
-		return outer.block
+		return n.implicitReceiver()
 	}
 	return n.variables[withoutLastName(name.text)]
+}
+
+// implicitReceiver returns the block that a call such as put(…) adds to. A branch is never one.
+func (n *nesting) implicitReceiver() int {
+	frames := n.frames[max(len(n.frames)-MaxDepth, 0):]
+	for _, f := range slices.Backward(frames) {
+		if f.isScope {
+			return f.block
+		}
+	}
+	for _, f := range slices.Backward(frames) {
+		if !f.isBranch {
+			return f.block
+		}
+	}
+	return n.top().block
 }
 
 func (n *nesting) close() {

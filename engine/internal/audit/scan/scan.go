@@ -113,6 +113,20 @@ type Result struct {
 	Fragments  []Fragment
 	Unreadable []Position // of invalid YAML, whose document has given no entries
 	Code       []Fragment // for each file, the lines in no other format, without comments
+
+	Lines Lines
+}
+
+// Lines has those of each file, by its name. They may hold secrets.
+type Lines map[string][]string
+
+// At returns a line, or "" if there is none or it is too long to be about one setting.
+func (l Lines) At(at Position) string {
+	lines := l[at.File]
+	if at.Line < 1 || at.Line > len(lines) || len(lines[at.Line-1]) > 2*MaxKeyLength {
+		return ""
+	}
+	return lines[at.Line-1]
 }
 
 // Read scans files in order.
@@ -124,10 +138,12 @@ func Read(files []File) (Result, error) {
 	if size > MaxBytes {
 		return Result{}, ErrTooLarge
 	}
-	s := scanner{Result: Result{Blocks: []Block{{}}}}
+	s := scanner{Result: Result{Blocks: []Block{{}}, Lines: Lines{}}}
 	for _, f := range files {
 		s.file = f.Name
-		s.scan(decode(f.Data), 1)
+		text := decode(f.Data)
+		s.Lines[f.Name] = strings.Split(text, "\n")
+		s.scan(text, 1)
 	}
 	return s.Result, s.err
 }

@@ -25,6 +25,7 @@ type document struct {
 	hasSigns         bool // of its libraries, which otherwise are those of similar files
 	readsSpringFiles bool
 	createsTopics    bool
+	isTerraform      bool
 	topics           []*draft
 }
 
@@ -38,7 +39,7 @@ func (r *reading) document(id int) *document {
 var (
 	hasImports   = scan.Pattern(`(?m)^\s*(from \S+ )?import `)
 	importsKafka = scan.Pattern(
-		`(?im)^\s*(from|import|using|use|#include) .*kafka|require\b.*kafka`)
+		`(?im)^\s*(from|import|using|use|#include) +([^=\s].*)?kafka|require\b.*kafka`)
 	readsSpringFiles = scan.Pattern(
 		`build(Producer|Consumer)Properties|\$\{spring\.kafka\.\w+\.(acks|auto)`)
 	createsTopics = scan.Pattern(
@@ -105,6 +106,7 @@ func (r *reading) detectClients(entries []scan.Entry) {
 		doc.libraries = r.librariesIn(code.Text)
 		doc.hasSigns = len(doc.libraries) > 0
 		doc.readsSpringFiles = readsSpringFiles().MatchString(code.Text)
+		doc.isTerraform = isTerraform(code)
 		doc.createsTopics = createsTopics().MatchString(code.Text)
 		for _, lib := range doc.libraries {
 			isUsed[lib] = true
@@ -141,7 +143,8 @@ func (r *reading) detectClients(entries []scan.Entry) {
 // librariesIn lets the user's choice replace those that take Kafka's own names.
 func (r *reading) librariesIn(code string) (found []*library) {
 	for _, lib := range libraries {
-		if lib.sign == nil || !lib.sign().MatchString(code) {
+		if lib.sign == nil || !lib.sign().MatchString(code) ||
+			lib == sarama && onlyResemblesSarama(code) {
 			continue
 		}
 		if r.chosen != nil && (lib == java || lib == spring || lib == librdkafka || lib == otherClient) {

@@ -1,6 +1,10 @@
 package settings
 
-import "kaenlog/engine/internal/audit/scan"
+import (
+	"strings"
+
+	"kaenlog/engine/internal/audit/scan"
+)
 
 // noLimit is the delivery timeout of a client that has none.
 var noLimit = itoa(maxInt)
@@ -33,6 +37,17 @@ var sarama = &library{
 	maxInFlight:     1,
 	manyRetries:     "100",
 	resolveProducer: (*Part).checkIdempotence,
+}
+
+var saramaClient = scan.Pattern(
+	`sarama\.(New|Config\b)|\.New(Sync|Async)Producer|\.NewConsumerGroup\(`)
+
+// onlyResemblesSarama reports whether code with a sign of Sarama is another client's. After a
+// migration, such code often keeps Sarama's constants, or the names of its fields.
+func onlyResemblesSarama(code string) bool {
+	hasOther := franzGo.sign().MatchString(code) || kafkaGo.sign().MatchString(code)
+	lacksImport := hasImports().MatchString(code) && !strings.Contains(code, "sarama")
+	return (hasOther || lacksImport) && !saramaClient().MatchString(code)
 }
 
 // Source: segmentio/kafka-go 0.4.51, writer.go and reader.go.

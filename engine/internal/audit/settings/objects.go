@@ -34,11 +34,14 @@ func newObjects(blocks []scan.Block, entries []scan.Entry) *objects {
 	return o
 }
 
+var mergeCall = scan.Pattern(`\.(update|merge)\($`)
+
 // objectOf returns the variable or the literal that a block is part of.
 func (o *objects) objectOf(id int) int {
 	for range scan.MaxDepth {
 		b := o.blocks[id]
-		isNestedLiteral := strings.HasSuffix(b.Head, "{") && !o.blocks[b.Owner].IsVariable
+		isNestedLiteral := strings.HasSuffix(b.Head, "{") && !o.blocks[b.Owner].IsVariable &&
+			!mergeCall().MatchString(o.blocks[b.Owner].Head)
 		if b.Owner == 0 || isNestedLiteral {
 			break
 		}

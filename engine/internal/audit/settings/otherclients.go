@@ -27,7 +27,6 @@ var (
 	kafkaInCode = scan.Pattern(`(?i)kafka\w*(\(|\s?[{=]|(\.|::)\w|["'/\]])|[:/@_]kafka|:9092\b|` +
 		`@type\s+\w*kafka|(import|require|using|use|from) \S*kafka|\bbrod[.:]|producer(\(|\s=|` +
 		`\.(send|produce))`)
-	terraform     = scan.Pattern(`(?m)^(resource|module|provider|variable|output|data) "`)
 	kafkaInConfig = scan.Pattern(`(?i)kafka|:9092\b`)
 
 	// Log shippers and the like have Kafka as one of their outputs or inputs.
@@ -48,7 +47,7 @@ func (r *reading) findOtherClients() {
 		doc := r.document(code.Document)
 		at, isAboutKafka := firstMatch(code, kafkaInCode())
 		isData := hasClient && languageOf(code.File) == ".json" // probably that client's own
-		if terraform().MatchString(code.Text) && !importsKafka().MatchString(code.Text) {
+		if doc.isTerraform {
 			continue
 		}
 		if isAboutKafka && !doc.hasClient && !isData && slices.Contains(doc.libraries, otherClient) {
@@ -92,6 +91,29 @@ func (r *reading) readShipper(c candidate) bool {
 	}
 	r.take(r.otherDraft(side, c.Entry), c)
 	return true
+}
+
+// prefixedKey matches a squashed key such as shop.kafka.producer.acks.
+var prefixedKey = scan.Pattern(`(?:kafka|producer).*(acks|enableidempotence)$`)
+
+// readPrefixed reads a producer's risky values under an application's own prefix. A careful value
+// stays unread, because nothing shows that it reaches every producer.
+func (r *reading) readPrefixed(entries []scan.Entry) {
+	for _, e := range entries {
+		if e.Form > scan.Variable || r.document(e.Document).hasClient || r.isReferenced[squash(e.Key)] {
+			continue
+		}
+		match := prefixedKey().FindStringSubmatch(squash(e.Key))
+		if match == nil {
+			continue
+		}
+		name := bySquashed[match[1]]
+		isUnread := !r.isRead[mention{e.FirstFragment, name}] &&
+			slices.Contains(mentionedSettings(e.Key), name)
+		if isUnread && isValid(name, e.Value) && !isCareful(name, e.Value) {
+			r.take(r.otherDraft(scan.Producer, e), candidate{Entry: e, name: name, hasOwnPrefix: true})
+		}
+	}
 }
 
 // addOtherClient adds the sides that a text speaks of. If it speaks of none, it may have either.

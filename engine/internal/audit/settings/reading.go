@@ -16,6 +16,7 @@ type candidate struct {
 	isConverted     bool // by Spring, which takes more spellings than the client
 	isImplied       bool // by a call that leaves it out
 	mayBeOverridden bool
+	hasOwnPrefix    bool // of the application, which may have one for each producer
 	isUnknownName   bool // to librdkafka, which refuses it
 }
 
@@ -74,6 +75,7 @@ func interpret(text scan.Result, o Options) (*Settings, error) {
 	r.dropFalseProducers()
 	r.addImpliedClients()
 	r.findOtherClients()
+	r.readPrefixed(entries)
 	r.mergeBootIntoBinder()
 	r.warnOfOwnFactories()
 
@@ -112,9 +114,9 @@ func (r *reading) readEntries(entries []scan.Entry) {
 	r.hasSmallRye = slices.ContainsFunc(entries, isOfSmallRye)
 	r.findConnectors(entries)
 	r.findTopicBlocks(entries)
-	readers := []func(candidate) bool{r.readLink, r.readStrimzi, r.readTopicBlock, r.readSpring,
-		r.readCloudStream, r.readSmallRye, r.readConnect, r.readBrokerVariable,
-		r.readShipper, r.readGroupConfig, r.readProperty}
+	readers := []func(candidate) bool{r.readLink, r.readStrimzi, r.readInvalidTerraform,
+		r.readTopicBlock, r.readSpring, r.readCloudStream, r.readSmallRye, r.readConnect,
+		r.readBrokerVariable, r.readShipper, r.readGroupConfig, r.readProperty}
 	var code []scan.Entry
 	for _, e := range entries {
 		c := newCandidate(e)

@@ -75,7 +75,7 @@ spring.kafka.producer.properties.min.insync.replicas=2`,
 		"retries=2@1 linger.ms=4@4 auto.offset.reset=none@2",
 		"Spring ignores|belongs to the topic|keeps throwing"},
 	{"profiles", profiles, "retries=2@5", "profile prod. For another"},
-	{"an application's own names", "shop:\n  kafka:\n    acks: 1\nKAFKA_RETRIES=0", unknownProducer,
+	{"an application's own names", "shop:\n  kafka:\n    acks: -1\nKAFKA_RETRIES=0", unknownProducer,
 		"names acks|names retries|rules of Java's"},
 
 	{"Compose", `x-base: &base

@@ -40,7 +40,7 @@ func (r *reading) alternativesOf(d *draft) alternatives {
 // replaces reports whether a candidate is known to override an earlier one of the same rank.
 func (r *reading) replaces(c, earlier candidate) bool {
 	switch {
-	case c.Form.IsCode() || earlier.Form.IsCode():
+	case c.Form.IsCode() || earlier.Form.IsCode(), c.hasOwnPrefix && c.Key != earlier.Key:
 		return false
 	case c.Form == scan.Tool && earlier.Form == scan.Tool: // a topic is created, and then altered
 		return c.File == earlier.File && c.Topic != "" && c.name != Replicas
