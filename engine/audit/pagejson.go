@@ -58,7 +58,8 @@ func (r *report) remedyJSON() any {
 	}
 	var edits jsonenc.List
 	for _, e := range r.edits() {
-		edits = append(edits, object{"place", r.describe(e.part), "remove", e.Remove, "add", e.Add})
+		edits = append(edits, object{"place", e.place, "remove", e.Remove, "add", e.Add,
+			"instruction", e.Instruction})
 	}
 	var request object
 	for _, measure := range r.remedy.Measures {

@@ -51,13 +51,17 @@ func (r *report) where(lines ...scan.Position) string {
 
 // describe names a part and its equals, with their lines.
 func (r *report) describe(first *settings.Part) string {
-	text := strings.ToUpper(string(first.Side[:1])) + string(first.Side[1:])
-	if name := r.nameOf(first); name != "" {
-		text += " (" + name + ")"
-	}
 	var lines []scan.Position
 	for _, p := range first.Equal {
 		lines = append(lines, p.Position)
+	}
+	return r.describeAt(first, lines)
+}
+
+func (r *report) describeAt(first *settings.Part, lines []scan.Position) string {
+	text := strings.ToUpper(string(first.Side[:1])) + string(first.Side[1:])
+	if name := r.nameOf(first); name != "" {
+		text += " (" + name + ")"
 	}
 	if where := r.where(lines...); where != "" {
 		text += ", " + where

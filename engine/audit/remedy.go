@@ -28,8 +28,9 @@ var costs = map[string]message{
 	settings.Idempotence: {"The producer asks for an id before its first write.",
 		"producer ต้องขอ id ก่อนเขียนครั้งแรก"},
 	settings.InFlight: {"Throughput drops on a slow network.", "throughput ลดลงเมื่อ network ช้า"},
-	settings.Replicas: {"It needs three brokers, and more disk space.",
-		"ต้องมี broker สามตัว และใช้ disk มากขึ้น"},
+	settings.Replicas: {
+		"It needs three brokers and more disk space, and an existing topic needs a reassignment.",
+		"ต้องมี broker สามตัว ใช้ disk มากขึ้น และต้อง reassign topic ที่มีอยู่แล้ว"},
 	settings.MinISR: {"Writes stop while fewer replicas than the minimum are in sync.",
 		"เขียนไม่ได้เมื่อ replica ที่ in sync มีน้อยกว่าขั้นต่ำ"},
 	settings.Unclean: {"A partition stays offline until an up-to-date replica returns.",
@@ -45,16 +46,26 @@ var costs = map[string]message{
 
 func (r *report) hasRemedy() bool { return r.remedy != nil && len(r.remedy.Measures) > 0 }
 
-// edit is the remedy for a part and its equals.
+func (r *report) remediedParts() []*settings.Part {
+	return slices.DeleteFunc(slices.Clone(r.Parts), func(p *settings.Part) bool {
+		return slices.Contains(r.remedy.Unneeded, p) || len(p.Changed(r.remedy.Measures)) == 0
+	})
+}
+
 type edit struct {
 	settings.Edit
-	part *settings.Part
+	place string // or "" if it is that of the edit before
 }
 
 func (r *report) edits() (all []edit) {
-	for _, p := range r.Parts {
-		if e := p.Edit(r.remedy.Measures); len(e.Set) > 0 {
-			all = append(all, edit{e, p})
+	last := ""
+	for _, p := range r.remediedParts() {
+		for _, e := range p.Edits(r.remedy.Measures) {
+			next := edit{Edit: e.Edit}
+			if place := r.describeAt(p, e.Lines); place != last {
+				next.place, last = place, place
+			}
+			all = append(all, next)
 		}
 	}
 	return all
@@ -63,8 +74,8 @@ func (r *report) edits() (all []edit) {
 // changes returns the remedy's values by Java's names.
 func (r *report) changes() map[string]string {
 	all := map[string]string{}
-	for _, e := range r.edits() {
-		maps.Copy(all, e.Set)
+	for _, p := range r.remediedParts() {
+		maps.Copy(all, p.Changed(r.remedy.Measures))
 	}
 	return all
 }
@@ -82,9 +93,9 @@ func (r *report) assumed() map[string]string {
 	for _, q := range r.questions() {
 		note(q.Parts[0], q.Setting)
 	}
-	for _, e := range r.edits() {
+	for _, p := range r.remediedParts() {
 		for name := range mainSettings {
-			note(e.part, name)
+			note(p, name)
 			note(judge.FirstCase(r.Settings).Topic, name)
 		}
 	}

@@ -77,13 +77,14 @@ func (p *printer) writeFix() {
 	}
 	p.WriteString("\n" + p.remedyTitle() + "\n")
 	for _, e := range p.edits() {
-		p.paragraph("  ", p.describe(e.part))
-		for _, line := range e.Remove {
-			p.WriteString("    - " + line + "\n")
+		p.paragraph("  ", e.place)
+		if e.Remove != "" {
+			p.WriteString("    - " + e.Remove + "\n")
 		}
-		for _, line := range e.Add {
-			p.WriteString("    + " + line + "\n")
+		if e.Add != "" {
+			p.WriteString("    + " + e.Add + "\n")
 		}
+		p.paragraph("    ", e.Instruction)
 	}
 	p.paragraph("  ", p.Language.Say("The cost: {0}", "สิ่งที่ต้องแลก: {0}", p.costOf(p.changes())))
 	p.paragraph("  ", p.remedyNote())

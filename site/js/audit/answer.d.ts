@@ -75,8 +75,11 @@ export interface Finding {
 
 export interface Remedy extends Change {
   title: string;
-  /** one for each producer, topic or consumer that changes; `remove` may be empty */
-  edits: { place: string, remove: string[], add: string[] }[];
+  /**
+   * Each has a line to `add` and perhaps one to `remove`, or else an `instruction` in words.
+   * `place` is "" if it is that of the edit before.
+   */
+  edits: { place: string, remove: string, add: string, instruction: string }[];
   /** whole sentences */
   cost: string;
   /** what its search assumed or left unsolved, or "" */

@@ -1,4 +1,4 @@
-// The remedy: the lines to change as a diff, their cost, and the buttons to try and to copy them.
+// The remedy: the changes as a diff or in words, their cost, and the buttons to try and to copy them.
 
 import { CODE, button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
@@ -16,11 +16,11 @@ function diffView(t, edits) {
   /** @type {(tag: string, label: string, line: string) => Child} */
   const lineView = (tag, label, line) =>
     h(tag, null, h("span", { role: "img", "aria-label": label }), h("code", CODE, line));
-  // A lone edit that replaces lines shows by itself where it belongs.
-  return h("div", { class: "diff" }, edits.map(({ place, remove, add }) => [
-    (edits.length > 1 || remove.length === 0) && h("small", null, place),
-    remove.map((line) => lineView("del", t("audit.remove"), line)),
-    add.map((line) => lineView("ins", t("audit.add"), line)),
+  return h("div", { class: "diff", translate: "no" }, edits.map((edit) => [
+    edit.place && h("small", null, edit.place),
+    edit.remove && lineView("del", t("audit.remove"), edit.remove),
+    edit.add && lineView("ins", t("audit.add"), edit.add),
+    edit.instruction && h("p", null, edit.instruction),
   ]));
 }
 
@@ -30,7 +30,8 @@ function diffView(t, edits) {
  * @param {Child} tryButton
  */
 export function remedyView(t, { title, edits, cost, note }, tryButton) {
-  const added = edits.map(({ add }) => add.join("\n")).join("\n\n");
+  const added = edits.map(({ add }) => add).join("\n");
+  const isAllCode = edits.every(({ add }) => add); // a copy of some steps would pass for the whole
   const copy = async (/** @type {any} */ { target }) => {
     const box = target.closest(".remedy");
     const isCopied = await navigator.clipboard?.writeText(added).then(() => true, () => false);
@@ -44,7 +45,7 @@ export function remedyView(t, { title, edits, cost, note }, tryButton) {
     h("div", { class: "terms" },
       cost && h("p", null, h("b", null, t("audit.cost")), " ", cost),
       h("div", { class: "row" }, tryButton,
-        button(t("copy.button"), () => {}, { class: "tool", onclick: copy }),
+        isAllCode && button(t("copy.button"), () => {}, { class: "tool", onclick: copy }),
         h("small", { role: "status", mount() {} }))), // a redraw must not erase it
     note && h("small", null, note));
 }

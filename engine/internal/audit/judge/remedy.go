@@ -3,6 +3,7 @@ package judge
 import (
 	"slices"
 
+	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/search"
 	"kaenlog/engine/internal/audit/settings"
 )
@@ -50,8 +51,9 @@ func (j *Judge) causes(found *probe, applied []string) []string {
 
 // Remedy is one set of measures for all that is to fix. Its search takes open values to be careful.
 type Remedy struct {
-	Measures []string // none if nothing is to fix, or if nothing helps
-	Faults   int      // the most that its search has tried
+	Measures []string         // none if nothing is to fix, or if nothing helps
+	Faults   int              // the most that its search has tried
+	Unneeded []*settings.Part // clients that the measures would change, but that do as well without
 	After    map[search.Problem]search.Verdict
 }
 
@@ -75,6 +77,12 @@ func (j *Judge) Remedy(outcomes []*Outcome, maxFaults int) *Remedy {
 	}
 	r.Measures = slices.DeleteFunc(slices.Clone(settings.Measures),
 		func(measure string) bool { return !slices.Contains(r.Measures, measure) })
+	for _, p := range j.Settings.Parts {
+		hasOthers := p.Side != scan.Topic && len(j.Settings.Of(p.Side)) > 1
+		if hasOthers && len(p.Changed(r.Measures)) > 0 && !j.needs(p, r, problems) {
+			r.Unneeded = append(r.Unneeded, p)
+		}
+	}
 	var probes []*probe
 	for _, p := range problems {
 		probes = append(probes, newProbe(p, casesFor(j.Settings, p), after(r.Measures...)))
@@ -84,6 +92,29 @@ func (j *Judge) Remedy(outcomes []*Outcome, maxFaults int) *Remedy {
 		r.After[p.Problem] = p.Verdict
 	}
 	return r
+}
+
+// needs reports whether a client has a problem to fix if the remedy changes only the other parts.
+func (j *Judge) needs(client *settings.Part, r *Remedy, problems []search.Problem) bool {
+	spared := func(p *settings.Part) *settings.Part {
+		if p == client {
+			return p.Careful()
+		}
+		return after(r.Measures...)(p)
+	}
+	var probes []*probe
+	for _, p := range problems {
+		cases := slices.DeleteFunc(withRemedy(casesFor(j.Settings, p), p),
+			func(c Case) bool { return !slices.Contains(c.Parts(), client) })
+		probes = append(probes, newProbe(p, cases, spared))
+	}
+	for faults := 0; faults <= r.Faults; faults++ {
+		j.run(faults, probes...)
+		if slices.ContainsFunc(probes, (*probe).isWorseThanCareful) {
+			return true
+		}
+	}
+	return false
 }
 
 func (j *Judge) missingMeasures(problems []search.Problem, applied []string, faults int) []string {

@@ -128,11 +128,11 @@ func (n *nesting) addFragments(lines []string, first int) {
 func (n *nesting) readPair(i int) {
 	before, name, next := n.at(i-1), n.at(i), n.at(i+1)
 	e, isKey := nameOf(name)
-	e.Block, e.Syntax = n.top().block, syntaxOf(name.isString() || isKey, next, n.at(i-2))
+	e.Block = n.top().block
 	startsItem := name.startsLine || before.is("(", "{", ",", ";")
 	switch pair := pairToken().FindStringSubmatch(name.text); {
 	case pair != nil:
-		e.Key, e.Value, e.Syntax = pair[1], pair[2], ""
+		e.Key, e.Value = pair[1], pair[2]
 		n.addOfCode(e, i, i)
 	case before.is("(") && strings.Contains(strings.ToLower(n.at(i-2).text), "get"):
 		// What follows is a fallback.
@@ -154,28 +154,6 @@ func (n *nesting) readPair(i int) {
 		}
 		n.addWithValue(e, i, i+2)
 	}
-}
-
-// syntaxOf returns a template for a pair like one whose name is followed by a token.
-func syntaxOf(isQuoted bool, next, callee token) string {
-	method := callee.text[strings.LastIndexByte(callee.text, '.')+1:]
-	switch {
-	case next.is(",") && slices.Contains([]string{"put", "set", "setProperty", "config"}, method):
-		return method + `("NAME", "VALUE")`
-	case next.is("("):
-		return "NAME(VALUE)"
-	case next.is("]"):
-		return `["NAME"] = "VALUE"`
-	case next.is(",", ":") && isQuoted:
-		return `"NAME"` + next.text + ` "VALUE",`
-	case next.is(":"):
-		return "NAME: VALUE,"
-	case next.is("=", "=>", "->", "to") && isQuoted:
-		return `"NAME" ` + next.text + ` "VALUE"`
-	case next.is("=", "=>"):
-		return "NAME " + next.text + " VALUE"
-	}
-	return ""
 }
 
 // readNewTopic reads the arguments of NewTopic(NAME, PARTITIONS, REPLICAS), and the name that

@@ -46,7 +46,6 @@ func (s *scanner) addFlag(flag, argument string, line int) {
 	switch key, value, _ := strings.Cut(argument, "="); flag {
 	case "replication-factor":
 		s.addOfTopic("replication.factor", argument, line)
-		s.Entries[len(s.Entries)-1].Syntax = "--replication-factor VALUE"
 	case "config", "add-config":
 		s.addFragment(s.takePairs(argument, line), line)
 	case "delete-config":
@@ -58,8 +57,7 @@ func (s *scanner) addFlag(flag, argument string, line int) {
 	case "producer.config": // a file that we cannot open
 		s.add(Entry{Key: "acks", IsComputed: true, Form: Tool, Side: Producer}, line)
 	case "request-required-acks":
-		s.add(Entry{Key: "acks", Value: argument, Form: Tool, Side: Producer,
-			Syntax: "--request-required-acks VALUE"}, line)
+		s.add(Entry{Key: "acks", Value: argument, Form: Tool, Side: Producer}, line)
 	default:
 		side := Side(strings.TrimSuffix(flag, "-property"))
 		s.add(Entry{Key: key, Value: unquote(value), Form: Tool, Side: side}, line)

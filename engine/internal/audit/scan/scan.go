@@ -66,9 +66,6 @@ const (
 // IsCode reports whether the form is one of those in code.
 func (f Form) IsCode() bool { return f >= Literal }
 
-// YAMLSyntax is the Syntax of an entry in a mapping.
-const YAMLSyntax = "NAME: VALUE"
-
 // Side is what a setting configures. It is "" where the text does not say.
 type Side string
 
@@ -87,7 +84,6 @@ type Entry struct {
 	Key, Value    string // nested keys are joined by dots
 	IsComputed    bool   // so Value is at most an expression
 	IsConditional bool   // it applies only if a branch is taken
-	Syntax        string // one of a few templates with NAME and VALUE, or "" for NAME=VALUE
 	IsItem        bool   // of a YAML list
 	Form          Form
 	Side          Side

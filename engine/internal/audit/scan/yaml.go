@@ -232,11 +232,7 @@ func (f flattener) scalar(n *yaml.Node, path, key string) {
 	isBlock := n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0
 	switch {
 	case variableName().MatchString(key) && !strings.HasPrefix(path, "spring."):
-		first := len(f.Entries)
 		f.addVariable(key, text, n.Tag == "!!null" || f.isItem, line)
-		if len(f.Entries) == first+1 {
-			f.Entries[first].Syntax = YAMLSyntax
-		}
 	case (key == "environment" || key == "") && variableName().MatchString(name):
 		f.addVariable(name, unquote(value), !isPair, line)
 	case embeddedFile().MatchString(key) && !strings.Contains(path, "jaas"):
@@ -249,7 +245,7 @@ func (f flattener) scalar(n *yaml.Node, path, key string) {
 		f.scan(n.Value, line)
 		f.document = outer
 	default:
-		f.add(Entry{Key: path, Value: text, Form: YAML, Syntax: YAMLSyntax, IsItem: f.isItem}, line)
+		f.add(Entry{Key: path, Value: text, Form: YAML, IsItem: f.isItem}, line)
 	}
 }
 

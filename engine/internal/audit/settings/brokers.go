@@ -24,9 +24,9 @@ func (r *reading) readBrokerVariable(c candidate) bool {
 
 // brokerCount is the size of a cluster, or 0 if the input does not show it.
 type brokerCount struct {
-	count          int64
-	at             scan.Position // of the first broker
-	prefix, syntax string        // of its variables
+	count  int64
+	at     scan.Position // of the first broker
+	prefix string        // of its variables
 }
 
 // service is one of a Compose file.
@@ -54,9 +54,6 @@ func (s *service) read(e scan.Entry) {
 	// A container that only creates topics may be given dummy values.
 	s.isConfigured = s.isConfigured || brokerVariable().MatchString(e.Key) && e.Value != "ignored"
 	s.hasDefaults = s.hasDefaults || topicDefault().MatchString(e.Key)
-	if e.Form == scan.Variable {
-		s.syntax = e.Syntax
-	}
 	if strings.HasPrefix(e.Key, "KAFKA_CFG_") {
 		s.prefix = "KAFKA_CFG_"
 	}
@@ -114,7 +111,7 @@ func (r *reading) countBrokers(entries []scan.Entry) (smallest brokerCount) {
 	}
 	for _, s := range services {
 		if s.isBroker() && counts[s.document] < cmp.Or(smallest.count, maxLong) {
-			smallest = brokerCount{counts[s.document], s.at, s.prefix, s.syntax}
+			smallest = brokerCount{counts[s.document], s.at, s.prefix}
 		}
 	}
 	return smallest

@@ -84,10 +84,8 @@ type library struct {
 	uses         map[scan.Side]pattern // code that has this side; by default, anyUse
 
 	// Its names and values. Without options, they are Kafka's.
-	style    style
-	options  []clientOption
-	format   string // of an option, where NAME and VALUE stand for those
-	isInList bool   // so an option's line ends with a comma
+	style   style
+	options []clientOption
 
 	// Its defaults and rules, where they differ from Java's.
 	defaults                         values

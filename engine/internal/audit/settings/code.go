@@ -109,6 +109,7 @@ func (r codeReader) readConstructor(call constructor) {
 	at := scan.Entry{Position: b.Position, Document: b.Document, Block: call.block}
 	d := r.draft(lib, call.side, "constructor "+scopeOf(at).String(), at)
 	d.isConstructed = true
+	d.isDotNet = lib == librdkafka && strings.Contains(b.Head, "Config")
 	if lib == kafkaGo && strings.HasSuffix(b.Head, "WriterConfig{") {
 		d.library = kafkaGoByConfig
 	}
@@ -118,7 +119,7 @@ func (r codeReader) readConstructor(call constructor) {
 	}
 	isOwn := func(block int) bool { return block == call.block || !r.isConstructor[block] }
 	start := call.block
-	if lib == librdkafka && strings.Contains(b.Head, "Config") { // it is filled in afterwards
+	if d.isDotNet { // it is filled in afterwards
 		start = r.holderOf(call.block)
 	}
 	entries, hiddenAt := r.contents(start, isOwn)
@@ -137,9 +138,6 @@ func (r codeReader) readArgument(call constructor, d *draft, e scan.Entry) {
 	lib := call.library
 	if e.Block == call.block {
 		lib = d.library // its variant, if it has one
-	}
-	if d.syntax == "" && e.Form != scan.Call {
-		d.syntax = e.Syntax
 	}
 	c, side := r.candidateOf(lib, e)
 	isMisplaced := lib.style == byProperties && keyOf(c.name).part() == scan.Topic

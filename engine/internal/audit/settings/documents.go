@@ -48,7 +48,9 @@ var (
 
 func (r *reading) indexDocuments(entries []scan.Entry) {
 	isProgram := map[string]bool{}
+	r.hasCode = map[string]bool{}
 	for _, code := range r.text.Code {
+		r.hasCode[code.File] = true
 		isProgram[code.File] = isProgram[code.File] || hasImports().MatchString(code.Text)
 	}
 	for _, e := range entries {

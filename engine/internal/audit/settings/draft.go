@@ -18,13 +18,14 @@ type draft struct {
 	document     int
 	owner        string
 	name, prefix string
-	syntax       string
+	first        scan.Entry
 	candidates   []candidate
 
 	isConstructed bool // it is a constructor's call, and not only some settings
 	isPartial     bool // it also gets settings from elsewhere
 	includedAt    int  // the fragment at which it last does so
 	isInVariables bool
+	isDotNet      bool // it is an object of Confluent.Kafka
 	isDropped     bool
 }
 
@@ -39,7 +40,7 @@ func (r *reading) draft(lib *library, side scan.Side, owner string, e scan.Entry
 	key := draftKey{lib.id, side, owner}
 	if r.byOwner[key] == nil {
 		r.byOwner[key] = &draft{library: lib, side: side, at: e.Position, document: e.Document,
-			owner: owner, syntax: e.Syntax, isInVariables: e.Form == scan.Variable}
+			owner: owner, first: e, isInVariables: e.Form == scan.Variable}
 		r.drafts = append(r.drafts, r.byOwner[key])
 	}
 	if side == scan.Topic {
@@ -194,8 +195,8 @@ func (r *reading) addParts(d *draft, inherited alternatives) {
 	}
 	for i := range count {
 		p := &Part{Side: d.side, Name: d.name, Position: d.at, library: d.library, language: r.Language,
-			prefix: d.prefix, syntax: d.syntax, isInVariables: d.isInVariables,
-			isPartial: d.isPartial, given: map[string]Value{}}
+			prefix: d.prefix, isDotNet: d.isDotNet, isInVariables: d.isInVariables,
+			takesProperties: r.takesProperties(d), isPartial: d.isPartial, given: map[string]Value{}}
 		for name, list := range all {
 			p.given[name] = list[min(i, len(list)-1)]
 		}

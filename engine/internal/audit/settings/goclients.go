@@ -11,7 +11,7 @@ var noLimit = itoa(maxInt)
 
 // Source: IBM/sarama 1.62.0, config.go.
 var sarama = &library{
-	id: Sarama, title: "Sarama", style: byFields, format: "config.NAME = VALUE",
+	id: Sarama, title: "Sarama", style: byFields,
 	sign:         scan.Pattern(`sarama[."]|\.Producer\.(RequiredAcks|Idempotent|Return\.\w+)\s*=`),
 	startsFresh:  scan.Pattern(`\.NewConfig\(\)`),
 	constructors: bySide(`sarama\.New(Sync|Async)Producer`, `sarama\.NewConsumerGroup`),
@@ -52,7 +52,7 @@ func onlyResemblesSarama(code string) bool {
 
 // Source: segmentio/kafka-go 0.4.51, writer.go and reader.go.
 var kafkaGo = &library{
-	id: KafkaGo, title: "kafka-go", style: byCalls, format: "NAME: VALUE", isInList: true,
+	id: KafkaGo, title: "kafka-go", style: byCalls,
 	sign: scan.Pattern(
 		`segmentio/kafka-go|kafka\.(Writer\s?\{|(Writer|Reader)Config|Require(None|One|All))`),
 	constructors: bySide(`^(\w*k\w*|seg\w*)\.Writer(Config)?\{`, `\.ReaderConfig\{`),
@@ -67,9 +67,8 @@ var kafkaGo = &library{
 		{name: "StartOffset", setting: Reset, spellings: []string{
 			"kafka.FirstOffset", "earliest", "kafka.LastOffset", "latest"}},
 		{name: "SessionTimeout", setting: Session},
-		{name: "ReadMessage", setting: Commits, isCall: true, means: BeforeWork, format: "NAME(ctx)"},
-		{name: "FetchMessage", setting: Commits, isCall: true, means: AfterWork,
-			format: "NAME(ctx) // work, then CommitMessages"},
+		{name: "ReadMessage", setting: Commits, isCall: true, means: BeforeWork},
+		{name: "FetchMessage", setting: Commits, isCall: true, means: AfterWork},
 	},
 	defaults: values{Acks: "0", Idempotence: "false", Retries: "9", InFlight: "1",
 		DeliveryTimeout: noLimit, Reset: "earliest", AutoCommit: "false", PollRecords: "1",
@@ -100,7 +99,7 @@ var franzOffsets = []string{"kgo.NewOffset().AtStart()", "earliest",
 
 // Source: twmb/franz-go 1.22.4, pkg/kgo/config.go and sink.go.
 var franzGo = &library{
-	id: FranzGo, title: "franz-go", style: byCalls, format: "kgo.NAME(VALUE)", isInList: true,
+	id: FranzGo, title: "franz-go", style: byCalls,
 	sign:         scan.Pattern(`franz-go|\bkgo\.(NewClient|Opt|SeedBrokers|RequiredAcks\(kgo)`),
 	constructors: bySide(`kgo\.NewClient\(`, `kgo\.NewClient\(`),
 	uses: bySide(`Produce|RequiredAcks|Idempotent|kgo\.Record[A-Z]`,

@@ -10,19 +10,19 @@ import (
 // Source: tulios/kafkajs 2.2.4, src/index.js, src/producer and src/consumer. NestJS passes its
 // options on to it.
 var kafkaJS = &library{
-	id: KafkaJS, title: "KafkaJS", style: byCalls, format: "producer({ NAME: VALUE })",
+	id: KafkaJS, title: "KafkaJS", style: byCalls,
 	sign:         scan.Pattern(`kafkajs|new Kafka\(\{|Transport\.KAFKA|ClientKafka`),
 	startsFresh:  scan.Pattern(`Transport\.KAFKA,\s*options:\s*\{`),
 	constructors: bySide(`\.producer\(`, `\.consumer\(`),
 	uses: bySide(`(?i)producer|ClientKafka|ClientsModule`,
 		`(?i)consumer|@(Message|Event)Pattern`),
 	options: []clientOption{
-		{name: "acks", setting: Acks, format: "send({ NAME: VALUE })",
+		{name: "acks", setting: Acks, within: "send()",
 			spellings: []string{"-1", "all"}},
-		{name: "idempotent", setting: Idempotence},
-		{name: "retries", setting: Retries, format: "producer({ retry: { NAME: VALUE } })"},
+		{name: "idempotent", setting: Idempotence, within: "producer()"},
+		{name: "retries", setting: Retries, within: "producer({ retry })"},
 		{name: "maxInFlightRequests", setting: InFlight},
-		{name: "fromBeginning", setting: Reset, format: "subscribe({ NAME: VALUE })",
+		{name: "fromBeginning", setting: Reset, within: "subscribe()",
 			spellings: []string{"true", "earliest", "false", "latest"}},
 		{name: "autoCommit", setting: AutoCommit},
 		{name: "sessionTimeout", setting: Session},

@@ -41,8 +41,6 @@ func isOnlyOfLibrdkafka(name string) bool {
 	return librdkafkaNames[name] != "" || name == OffsetStore
 }
 
-const dotNetSyntax = "NAME = VALUE"
-
 // Those of Confluent.Kafka's classes, which a remedy can change.
 var (
 	dotNetNames = values{Acks: "Acks", Idempotence: "EnableIdempotence", InFlight: "MaxInFlight",
@@ -53,10 +51,6 @@ var (
 		Reset: {"earliest": "AutoOffsetReset.Earliest", "latest": "AutoOffsetReset.Latest"},
 	}
 )
-
-func spellInDotNet(name, text string) string {
-	return fill(dotNetSyntax, cmp.Or(dotNetNames[name], name), cmp.Or(dotNetEnums[name][text], text))
-}
 
 func convertAsLibrdkafka(k Key, text string) string {
 	if k.Name == RemoteAssignor { // it goes to the broker as it is

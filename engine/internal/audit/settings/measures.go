@@ -1,10 +1,8 @@
 package settings
 
 import (
-	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	"kaenlog/engine/internal/audit/scan"
 )
@@ -80,63 +78,4 @@ func (p *Part) Causes(measure string) (lines []scan.Position) {
 		return []scan.Position{p.Position}
 	}
 	return nil
-}
-
-// Edit is a remedy for one part, in its client's own names. No line is copied from the input.
-type Edit struct {
-	Remove, Add []string
-	Set         values
-}
-
-// Edit returns the lines that apply some measures.
-func (p *Part) Edit(measures []string) Edit {
-	e, next := Edit{Set: values{}}, p.Apply(measures)
-	for _, k := range allKeys {
-		before, after := p.given[k.Name], next.given[k.Name]
-		if before == after {
-			continue
-		}
-		e.Set[k.Name] = after.Text
-		if k.Name == Replicas && p.brokers.count > 0 && p.brokers.count < number(after.Text) {
-			e.Add = append(e.Add, p.language.Say("# run {0} brokers", "# รัน broker {0} ตัว", after.Text))
-		}
-		if before.Text == after.Text && before.Source == FromFile {
-			continue
-		}
-		if line := p.Spell(k.Name, before.Text); before.Source == FromFile && line != "" {
-			e.Remove = append(e.Remove, line+p.library.lineEnd(k.Name))
-		}
-		if line := p.Spell(k.Name, after.Text); line != "" {
-			e.Add = append(e.Add, line+p.library.lineEnd(k.Name))
-		}
-	}
-	return e
-}
-
-// Spell writes a setting as the part's client takes it, or returns "" if it is to be left out.
-func (p *Part) Spell(name, text string) string {
-	written, syntax := p.given[name].written, p.given[name].syntax
-	switch {
-	case p.library.options != nil:
-		return p.library.spell(name, written, text)
-	case p.Client() == Librdkafka && p.syntax == dotNetSyntax:
-		return spellInDotNet(name, text)
-	case written != "":
-	case p.isInVariables:
-		name = cmp.Or(values{Replicas: "default.replication.factor"}[name], name)
-		written, syntax = strings.ToUpper(strings.ReplaceAll(p.prefix+name, ".", "_")), p.syntax
-	default:
-		written, syntax = p.prefix+name, p.syntax
-		if !strings.Contains(syntax, "NAME") { // it is that of one particular flag
-			syntax = ""
-		}
-	}
-	if p.Client() == OtherClient && text == "all" {
-		text = "-1" // the protocol's own value, which needs no quotes in any language
-	}
-	return fill(cmp.Or(syntax, "NAME=VALUE"), written, text)
-}
-
-func fill(template, name, value string) string {
-	return strings.NewReplacer("NAME", name, "VALUE", value).Replace(template)
 }

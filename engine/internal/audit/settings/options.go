@@ -15,7 +15,7 @@ type clientOption struct {
 	// spellings has pairs of the client's value and ours. A remedy uses the first that fits.
 	spellings []string
 	means     string // the value, if it is enough that the option is there
-	format    string // if it is not the library's
+	within    string // the call that takes it, if each call has its own options
 	isCall    bool
 	offset    int64 // what the client's number has more than ours
 }
@@ -61,21 +61,14 @@ func (lib *library) translate(c *candidate) bool {
 	return true
 }
 
-// spell returns "" for a value that one gets by leaving an option out.
-func (lib *library) spell(setting, written, text string) string {
-	line := setting + "=" + text
+// optionFor returns the option for a setting, by preference the one that the input has.
+func (lib *library) optionFor(setting, written string) (found clientOption) {
 	for _, o := range lib.options {
-		switch {
-		case o.setting != setting:
-		case o.means == text:
-			return fill(cmp.Or(o.format, lib.format), o.name, "")
-		case o.means != "":
-			line = ""
-		case written == "", written == o.name, slices.Contains(knownNames, written):
-			return fill(cmp.Or(o.format, lib.format), o.name, o.spell(text))
+		if o.setting == setting && (found.name == "" || o.name == written && found.name != written) {
+			found = o
 		}
 	}
-	return line
+	return found
 }
 
 func (o clientOption) spell(text string) string {
@@ -91,11 +84,4 @@ func (o clientOption) spell(text string) string {
 		return text + " * time.Millisecond"
 	}
 	return text
-}
-
-func (lib *library) lineEnd(setting string) string {
-	if lib.isInList && setting != Commits {
-		return ","
-	}
-	return ""
 }

@@ -24,10 +24,11 @@ type Part struct {
 	library         *library
 	language        language
 	prefix          string // of its properties, in a framework
-	syntax          string // for a line that a remedy adds
 	given           map[string]Value
 	brokers         brokerCount
 	isInVariables   bool // of the environment
+	isDotNet        bool
+	takesProperties bool // in new lines beside its own
 	isTransactional bool
 	isPartial       bool // it also gets settings that the input does not show
 

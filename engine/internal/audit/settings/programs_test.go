@@ -266,38 +266,6 @@ func TestAFactoryThatIgnoresTheYAMLGetsAWarning(t *testing.T) {
 	}
 }
 
-func TestARemedyIsInTheClientsOwnNames(t *testing.T) {
-	for text, want := range map[string]string{
-		"w := &kafka.Writer{RequiredAcks: 1, Async: true, MaxAttempts: 100}": "" +
-			"[RequiredAcks: kafka.RequireOne, Async: true,] [RequiredAcks: kafka.RequireAll, Async: false,]",
-		"kafka.NewWriter(kafka.WriterConfig{RequiredAcks: 1})": "" +
-			"[RequiredAcks: 1,] [RequiredAcks: -1, MaxAttempts: 100,]",
-		"kgo.NewClient(kgo.RequiredAcks(kgo.NoAck()), kgo.DisableIdempotentWrite())": "" +
-			"[kgo.RequiredAcks(kgo.NoAck()), kgo.DisableIdempotentWrite(),] " +
-			"[kgo.RequiredAcks(kgo.AllISRAcks()),]",
-		"AIOKafkaProducer()":              `[] [acks="all", enable_idempotence=True,]`,
-		"mp.messaging.outgoing.a.topic=a": "[] [mp.messaging.outgoing.a.acks=all]",
-		`p.put(ACKS_CONFIG, "1");`:        `[put("acks", "1")] [put("acks", "all")]`,
-		"spring.kafka.producer:\n  acks: 1": "" +
-			"[spring.kafka.producer.acks: 1] [spring.kafka.producer.acks: all]",
-		"confluent_kafka.Producer({'client.id': 'SECRET'})": `[] ["enable.idempotence": "true",]`,
-		"new ProducerConfig { Acks = Acks.Leader }": "" +
-			"[Acks = Acks.Leader] [Acks = Acks.All EnableIdempotence = true]",
-		"MP_MESSAGING_OUTGOING_A_TOPIC=a": "[] [MP_MESSAGING_OUTGOING_A_ACKS=all]",
-		importKafkaJS + "k.producer({ retry: { retries: 100 } }).send({ acks: 1 })": "" +
-			"[send({ acks: 1 })] [send({ acks: -1 }) producer({ idempotent: true })]",
-		"connector.class=A": "[] [producer.override.enable.idempotence=true]",
-		"SPRING_KAFKA_PRODUCER_ACKS=${SECRET:-1}": "" +
-			"[SPRING_KAFKA_PRODUCER_ACKS=1] [SPRING_KAFKA_PRODUCER_ACKS=all]",
-	} {
-		p := mustPaste(t, text, Options{}).Parts[0]
-		e := p.Edit(Measures)
-		if got := fmt.Sprint(e.Remove, e.Add); got != want || p.Apply(Measures).refused != "" {
-			t.Errorf("%s:\ngot  %s\nwant %s", text, got, want)
-		}
-	}
-}
-
 func TestAnAnswerLeavesShownValuesAlone(t *testing.T) {
 	s := mustPaste(t, "- acks: 1\n- acks: ${X}", Options{Answers: values{Acks: "all"}})
 	if got := brief(s); got != "java 1 false; java all true" {

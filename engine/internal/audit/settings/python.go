@@ -26,7 +26,7 @@ var pythonOptions = []clientOption{
 
 // Source: dpkp/kafka-python 2.3.3 and 3.0.13, kafka/producer/kafka.py and kafka/consumer/group.py.
 var kafkaPython = &library{
-	id: KafkaPython, title: "kafka-python", style: byArguments, format: "NAME=VALUE", isInList: true,
+	id: KafkaPython, title: "kafka-python", style: byArguments,
 	sign: scan.Pattern(`(?m)from kafka(\.\w+)* import|import kafka\s*$|` +
 		`\bKafka(Producer|Consumer)\([^()]*bootstrap_servers`),
 	constructors: bySide(`\bKafkaProducer\(`, `\bKafkaConsumer\(`),
@@ -61,7 +61,7 @@ func (p *Part) implyUnshown(name, text string) {
 
 // Source: aio-libs/aiokafka 0.15.0, producer/producer.py and consumer/group_coordinator.py.
 var aiokafka = &library{
-	id: Aiokafka, title: "aiokafka", style: byArguments, format: "NAME=VALUE", isInList: true,
+	id: Aiokafka, title: "aiokafka", style: byArguments,
 	sign:         scan.Pattern(`aiokafka|AIOKafka`),
 	constructors: bySide(`AIOKafkaProducer\(`, `AIOKafkaConsumer\(`),
 	uses:         bySide(`AIOKafkaProducer`, `AIOKafkaConsumer`),

@@ -34,6 +34,7 @@ type reading struct {
 	chosen          *library // by the user, or nil
 	main            *library // for properties that do not say whose they are
 	documents       map[int]*document
+	hasCode         map[string]bool       // by file
 	variables       map[string]scan.Entry // for placeholders, by squashed key
 	isReferenced    map[string]bool       // by a placeholder
 	connectors      map[scope]*draft

@@ -104,8 +104,8 @@ func (p *Part) checkIdempotence() {
 	needs := p.idempotenceNeeds()
 	for _, name := range []string{Acks, Retries, InFlight} {
 		if p.IsOn(Idempotence) && needs[name] != "" {
-			p.refuse("idempotence does not work with {0}", "idempotence ใช้กับ {0} ไม่ได้",
-				p.Spell(name, p.Text(name)))
+			p.refuse("idempotence does not work with {0}={1}", "idempotence ใช้กับ {0}={1} ไม่ได้",
+				p.ownName(name), p.ownValue(name, p.Text(name)))
 		}
 	}
 }

@@ -42,12 +42,12 @@ type Value struct {
 	Source Source
 	scan.Position
 
-	written  string // the name that the text has for it, if that is no secret
-	syntax   string // of its entry
-	isLogged bool   // so a default is no sign that somebody has set it
-	isCustom bool   // it is certainly set, but to a name that only the brokers may know
-	refusal  string // why the client would not start with what the text has
-	note     string // a warning that an override makes void
+	written  string    // the name that the text has for it, if that is no secret
+	line     plainLine // if the value can be replaced in it
+	isLogged bool      // so a default is no sign that somebody has set it
+	isCustom bool      // it is certainly set, but to a name that only the brokers may know
+	refusal  string    // why the client would not start with what the text has
+	note     string    // a warning that an override makes void
 }
 
 // Warning is about a setting, a line, both or neither.

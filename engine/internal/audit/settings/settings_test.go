@@ -23,7 +23,7 @@ func mustPaste(t *testing.T, text string, o Options) *Settings {
 	}
 	all := fmt.Sprint(s.Warnings, s.Refused, s.Choices)
 	for _, p := range s.Parts {
-		all += fmt.Sprint(*p, p.Edit(Measures))
+		all += fmt.Sprint(*p, p.Edits(Measures))
 	}
 	if strings.Contains(all, "SECRET") {
 		t.Errorf("a secret in %s", all)

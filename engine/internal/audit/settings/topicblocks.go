@@ -61,7 +61,6 @@ func (r *reading) findTopicBlocks(entries []scan.Entry) {
 		isTopic := hasPartitions[e.Block] || isNamedFactor ||
 			aboutTopics().MatchString(r.text.Blocks[e.Block].Head+e.Key)
 		if isTopic && r.topicBlocks[e.Block] == nil && e.Service == "" {
-			e.Syntax = "" // a topic's other settings are not written like its fields
 			doc := r.document(e.Document)
 			r.topicBlocks[e.Block] = r.topic(names[e.Block], e)
 			doc.topics = append(doc.topics, r.topicBlocks[e.Block])

@@ -76,7 +76,7 @@ func (r *reading) readStrimzi(c candidate) bool {
 		return false
 	}
 	at := scan.Entry{Position: c.Position, Document: c.Document}
-	at.Syntax, c.written = c.Syntax, strings.TrimPrefix(c.name[len("spec."):], "config.")
+	c.written = strings.TrimPrefix(c.name[len("spec."):], "config.")
 	d := r.topic(cmp.Or(doc["spec.topicName"], doc["metadata.name"]), at)
 	c.name = strings.TrimPrefix(c.name, "spec.config.")
 	if c.name == "spec.replicas" {
@@ -97,9 +97,10 @@ func (r *reading) buildTopics(entries []scan.Entry, chosen string) error {
 	r.Recognised = r.Recognised || !isAbsent
 	if len(topics) == 0 {
 		d := &draft{library: java, side: scan.Topic, at: brokers.at, prefix: brokers.prefix,
-			syntax: brokers.syntax, isInVariables: brokers.prefix != ""}
+			isInVariables: brokers.prefix != ""}
 		if len(defaults.candidates) > 0 {
-			d.at = defaults.candidates[0].Position
+			d.first = defaults.candidates[0].Entry
+			d.at = d.first.Position
 		}
 		topics = append(topics, d)
 	}

@@ -126,7 +126,7 @@ func (r *reading) withConditional(lib *library, k Key, all, conditional []Value)
 
 func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 	l := r.Language
-	v := Value{Source: Unknown, Position: c.Position, written: c.written, syntax: c.Syntax,
+	v := Value{Source: Unknown, Position: c.Position, written: c.written,
 		isLogged: c.Form == scan.Logged}
 	text, origin := r.expand(c.Entry, k.Name)
 	if c.isConverted || k.Name == ackMode {
@@ -142,6 +142,9 @@ func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 	case origin == unresolved, c.IsItem, strings.HasPrefix(text, "by_duration:"):
 	case isValid:
 		v.Text, v.Source = parsed, FromFile
+		if lib != otherClient && placeholderIn(c.Entry) == nil {
+			v.line = r.plainLineOf(c.Entry)
+		}
 		if c.isImplied {
 			v.Source = Implied
 		} else if c.mayBeOverridden {
