@@ -59,12 +59,21 @@ func (r *report) headline() string {
 		return ""
 	case lost.Group == judge.Undecided, skipped.Group == judge.Undecided:
 		return say("We cannot tell without a few more values.", "ยังบอกไม่ได้ ต้องรู้ค่าเพิ่มอีก")
+	case r.HasCaveat(settings.EmptyFile):
+		return say("We cannot tell, because a file has no values.",
+			"ยังบอกไม่ได้ เพราะมี file ที่ไม่มีค่าอะไรเลย")
+	case r.HasCaveat(settings.Hidden) && !lost.Found && !skipped.Found:
+		return say("We found no loss, but an override hides a riskier value.",
+			"ไม่พบ record หาย แต่มีค่าที่เสี่ยงกว่าถูก override ไว้")
 	case lost.Group == judge.Careful, skipped.Group == judge.Careful:
 		return say("Only with as many faults as careful settings need.",
 			"หายได้ แต่ต้องเกิด fault มากเท่ากับ setting ที่รอบคอบ")
 	case lost.Found, skipped.Found:
 		return say("Only with the defaults of a side that you did not give.",
 			"หายได้เฉพาะเมื่อฝั่งที่ไม่ได้ให้มาใช้ค่า default")
+	case r.HasCaveat(settings.Untested):
+		return say("Possibly, through a setting that we did not test.",
+			"อาจหายได้ จาก setting ที่เราไม่ได้ทดสอบ")
 	case r.group(judge.Fix) != nil:
 		return say("We found no way to lose a record, but there is something to fix.",
 			"ไม่พบทางที่ record จะหาย แต่มีเรื่องที่ควรแก้")
@@ -110,6 +119,11 @@ func (r *report) bounds() string {
 		text += r.Language.Say("We assumed that {0}. ", "โดยสมมติว่า {0} ",
 			strings.Join(assumed, r.Language.Say(", and that ", " และ ")))
 	}
+	if r.HasSourceCode {
+		text += r.Language.Say(
+			"On source code this is only a first look, so check the values in effect too. ",
+			"ผลจาก source code เป็นแค่การตรวจเบื้องต้น ไม่ใช่ค่าที่มีผลจริง ")
+	}
 	return text + r.Language.Say("Other failures are possible.", "จึงยังอาจมีปัญหาแบบอื่นอีก")
 }
 
@@ -142,6 +156,18 @@ func (r *report) detail(o *judge.Outcome) string {
 			"ควรออกแบบให้งานทำซ้ำได้โดยไม่เสียหาย"))
 	}
 	return strings.Join(all, " ")
+}
+
+// doubt says why a problem is undecided if no question does, or returns "".
+func (r *report) doubt(o *judge.Outcome) string {
+	p := o.ShortRetries
+	if p == nil {
+		return ""
+	}
+	return r.Language.Say("{0} may run out of retries ({1}) before a failed leader is replaced. "+
+		"We simulate only Java's retries, so allow more of them, or a longer backoff.",
+		"{0} อาจใช้ retry ({1} ครั้ง) หมดก่อนจะได้ leader ใหม่ เราจำลองได้แค่ retry แบบ Java "+
+			"จึงควรเพิ่มจำนวน retry หรือ backoff", p.ClientTitle(), p.Text(settings.Retries))
 }
 
 // reasons describe what each measure corrects.

@@ -5,7 +5,9 @@ package audit
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"io"
+	"io/fs"
 	"runtime"
 	"slices"
 	"strconv"
@@ -23,8 +25,8 @@ import (
 
 const (
 	summary = "search for failures that your Kafka settings allow"
-	usage   = "usage: klog audit FILE... [--client NAME] [--set NAME=VALUE] [--faults N]\n" +
-		"                  [--fail-on ID,...] [--strict] [--remedies] [--lang en|th]\n" +
+	usage   = "usage: klog audit FILE... [--client NAME] [--assume NAME=VALUE] [--set NAME=VALUE]\n" +
+		"                  [--faults N] [--fail-on ID,...] [--strict] [--remedies] [--lang en|th]\n" +
 		"                  [--format text|json]\n"
 	problemIDs = "lost, duplicated, reordered, skipped, repeated, unavailable or failed"
 )
@@ -33,23 +35,29 @@ const defaultFaults = 2
 
 const help = "klog audit: " + summary + "\n\n" + usage + `
 flags:
-  --client NAME       your client library, such as java or librdkafka; detected by default
-  --set NAME=VALUE    override a setting, or choose a topic or a profile; may be repeated
-  --faults N          the most faults in one simulated run, from 0 to 3, default 2
-  --fail-on ID,...    exit 1 on ` + problemIDs + `
-  --strict            also exit 1 if a --fail-on problem depends on an unknown value
-  --remedies          add the recommended changes to the JSON; a text report always has them
-  --lang en|th        language of the report, default en
-  --format text|json  format of the report, default text
-  --help              show this help
+  --client NAME        your client library, such as java or librdkafka; detected by default
+  --assume NAME=VALUE  fill in a value that is missing or unreadable; may be repeated
+  --set NAME=VALUE     override a setting, or choose a topic or a profile; may be repeated
+  --faults N           the most faults in one simulated run, from 0 to 3, default 2
+  --fail-on ID,...     exit 1 on ` + problemIDs + `
+  --strict             also exit 1 if a --fail-on problem is undecided, or a file is empty
+  --remedies           add the recommended changes to the JSON; a text report always has them
+  --lang en|th         language of the report, default en
+  --format text|json   format of the report, default text
+  --help               show this help
 
 FILE has properties, YAML, environment variables, a client's log, the output of Kafka's tools,
 or code; - is standard input. The exit status is also 1 if the client would refuse to start, or
-if no setting is recognised. In CI, use: klog audit FILE... --fail-on lost --strict
+if no setting is recognised.
+
+In CI, check settings files or effective values. On source code, the audit is only a first look.
+  klog audit FILE... --fail-on lost --strict
+Answer its questions with --assume. Unlike --set, that never hides a value in your files.
 `
 
 var flags = []demo.Flag{
 	{Name: "client", Kind: demo.KindChoice, Choices: strings.Join(settings.Clients(), "|")},
+	{Name: "assume", Kind: demo.KindText, Use: "NAME=VALUE"},
 	{Name: "set", Kind: demo.KindText, Use: "NAME=VALUE"},
 	{Name: "faults", Kind: demo.KindInt, Default: strconv.Itoa(defaultFaults), Max: search.MaxFaults},
 	{Name: "fail-on", Kind: demo.KindText, Use: problemIDs},
@@ -113,16 +121,18 @@ type request struct {
 
 func newRequest(paths []string, given []demo.Set) (request, error) {
 	v, err := demo.Spec{Flags: flags}.Read(given)
-	r := request{paths: paths, flags: v, options: settings.Options{Set: map[string]string{},
+	r := request{paths: paths, flags: v, options: settings.Options{
+		Set: map[string]string{}, Assume: map[string]string{},
 		Client: settings.Client(v["client"]), Language: narration.Language{Thai: v["lang"] == "th"}}}
+	pairs := map[string]map[string]string{"set": r.options.Set, "assume": r.options.Assume}
 	for _, g := range given {
 		switch g.Name {
-		case "set":
+		case "set", "assume":
 			name, value, ok := strings.Cut(g.Text, "=")
 			if !ok {
-				return r, errors.New("--set takes NAME=VALUE")
+				return r, errors.New("--" + g.Name + " takes NAME=VALUE")
 			}
-			r.options.Set[strings.TrimSpace(name)] = strings.TrimSpace(value)
+			pairs[g.Name][strings.TrimSpace(name)] = strings.TrimSpace(value)
 		case "fail-on":
 			for id := range strings.SplitSeq(g.Text, ",") {
 				p := search.Problem(strings.TrimSpace(id))
@@ -135,6 +145,9 @@ func newRequest(paths []string, given []demo.Set) (request, error) {
 	}
 	if err == nil && len(paths)+len(r.options.Set) == 0 {
 		err = errors.New("missing FILE")
+	}
+	if _, invalid := settings.ParseAssumptions(r.options.Assume, r.options.Language); invalid != nil {
+		return r, errors.New("--assume: " + invalid.Error())
 	}
 	return r, err
 }
@@ -186,6 +199,10 @@ func readFiles(paths []string, open func(string) (io.ReadCloser, error)) ([]scan
 			return nil, err
 		}
 		data, err := io.ReadAll(io.LimitReader(f, int64(room)))
+		if err != nil && isDirectory(f) {
+			err = fmt.Errorf("%s is a directory: pass its settings files instead, such as %s/*.properties",
+				path, strings.TrimRight(path, `/\`))
+		}
 		if err := errors.Join(err, f.Close()); err != nil {
 			return nil, err
 		}
@@ -195,4 +212,13 @@ func readFiles(paths []string, open func(string) (io.ReadCloser, error)) ([]scan
 		files, room = append(files, scan.File{Name: path, Data: data}), room-len(data)
 	}
 	return files, nil
+}
+
+func isDirectory(r io.Reader) bool {
+	f, ok := r.(fs.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.IsDir()
 }

@@ -27,7 +27,7 @@ func (r *report) json() object {
 		client = worst.Consumer.Client()
 	}
 	return object{"client", string(client), "settings", settingsJSON(worst),
-		"choices", r.choicesJSON(), "warnings", warningsJSON(r.warnings()),
+		"choices", r.choicesJSON(), "warnings", warningsJSON(append(r.caveats(), r.warnings()...)),
 		"refused", orNull(r.Refused), "problems", problems, "questions", questions}
 }
 

@@ -37,9 +37,9 @@ func Page() func(text []byte, request map[string]string) []byte {
 	}
 }
 
-// The prefixes of a request's fields that answer a question, and that try a measure of the remedy.
+// The prefixes of a request's fields that do what --assume does, and that try a remedy's measure.
 const (
-	answerPrefix = "answer:"
+	assumePrefix = "answer:"
 	tryPrefix    = "try:"
 )
 
@@ -167,10 +167,10 @@ func (p *page) nextRound() {
 func readPaste(text []byte, options map[string]string) (*settings.Settings, error) {
 	o := settings.Options{Client: settings.Client(options["client"]), DropsStaleChoices: true,
 		Language: narration.Language{Thai: options["lang"] == "th"},
-		Set:      map[string]string{}, Answers: map[string]string{}}
+		Set:      map[string]string{}, Assume: map[string]string{}}
 	for name, value := range options {
-		if setting, ok := strings.CutPrefix(name, answerPrefix); ok {
-			o.Answers[setting] = value
+		if setting, ok := strings.CutPrefix(name, assumePrefix); ok {
+			o.Assume[setting] = value
 		} else if measure, ok := strings.CutPrefix(name, tryPrefix); ok {
 			o.Measures = append(o.Measures, measure)
 		} else if name != "client" && name != "lang" {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/audit/judge"
+	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/settings"
 	"kaenlog/engine/internal/text/jsonenc"
 )
@@ -29,16 +30,12 @@ func (r *report) pageJSON() object {
 		"fix", r.groupJSON(judge.Fix), "remedy", r.remedyJSON(),
 		"undecided", r.groupJSON(judge.Undecided), "questions", asked,
 		"careful", r.groupJSON(judge.Careful), "parts", parts, "choices", r.choicesJSON(),
-		"warnings", warningsJSON(r.pageWarnings()), "marks", r.marksJSON(),
-		"link", link, "client", string(client)}
+		"caveats", groupedJSON(r.caveats()), "warnings", groupedJSON(r.pageWarnings()),
+		"marks", r.marksJSON(), "link", link, "client", string(client)}
 }
 
 func (r *report) groupJSON(g judge.Group) (all jsonenc.List) {
 	for _, o := range r.group(g) {
-		var lines jsonenc.List
-		for _, at := range o.Lines[:min(len(o.Lines), maxNamed)] {
-			lines = append(lines, at.Line)
-		}
 		var finding any
 		if g != judge.Undecided {
 			f := shownVerdict(o).Finding(r.Language)
@@ -46,8 +43,22 @@ func (r *report) groupJSON(g judge.Group) (all jsonenc.List) {
 				"keyEvent", problems[o.Problem].keyEvent}
 		}
 		all = append(all, object{"id", string(o.Problem), "title", r.title(o.Problem),
-			"detail", r.detail(o), "lines", lines, "lesson", problems[o.Problem].lesson,
-			"finding", finding})
+			"detail", r.detail(o), "lines", linesJSON(o.Lines), "lesson", problems[o.Problem].lesson,
+			"doubt", r.doubt(o), "finding", finding})
+	}
+	return all
+}
+
+func linesJSON(all []scan.Position) (lines jsonenc.List) {
+	for _, at := range all[:min(len(all), maxNamed)] {
+		lines = append(lines, at.Line)
+	}
+	return lines
+}
+
+func groupedJSON(warnings []settings.Warning) (all jsonenc.List) {
+	for _, g := range grouped(warnings) {
+		all = append(all, object{"message", g.message, "lines", linesJSON(g.lines)})
 	}
 	return all
 }
@@ -72,12 +83,16 @@ func (r *report) remedyJSON() any {
 func (r *report) questionJSON(q judge.Question) object {
 	var answers jsonenc.List
 	for _, value := range questions[q.Setting].answers {
+		accepts := func(p *settings.Part) bool { return p.CanAssume(q.Setting, value) }
+		if !slices.ContainsFunc(q.Parts, accepts) {
+			continue
+		}
 		label := value
 		if q.Setting == settings.Retries || q.Setting == settings.Commits {
 			label = r.plainValue(q.Setting, value)
 		}
 		answers = append(answers, object{"label", label, "summary", q.Setting + "=" + value,
-			"request", object{answerPrefix + q.Setting, value}})
+			"request", object{assumePrefix + q.Setting, value}})
 	}
 	return object{"setting", q.Setting, "title", r.questionTitle(q), "detail", r.questionDetail(q),
 		"line", placeOf(q).Line, "answers", answers, "help", r.questionHelp(q)}
@@ -103,7 +118,7 @@ func (r *report) partJSON(p *settings.Part) object {
 				"isMain", isMain || v.Line > 0 || v.Source == settings.FromFlag})
 		}
 	}
-	return object{"side", string(p.Side), "name", r.nameOf(p), "line", p.Line,
+	return object{"side", string(p.Side), "name", r.nameOf(p.Equal), "line", p.Line,
 		"absent", r.absence(p), "settings", all}
 }
 
@@ -124,7 +139,7 @@ func (r *report) marksJSON() (marks jsonenc.List) {
 			}
 		}
 	}
-	for _, w := range r.warnings() {
+	for _, w := range append(r.caveats(), r.warnings()...) {
 		kinds[w.Line] = "warning"
 	}
 	for _, q := range r.questions() {

@@ -21,10 +21,11 @@ func (r *report) list(items []string) string {
 		strings.Join(items[:maxNamed], ", "), len(items)-maxNamed)
 }
 
-// nameOf returns a part's client, and the names of its topics or channels.
-func (r *report) nameOf(first *settings.Part) string {
+// nameOf returns the client of some equal parts, and the names of their topics or channels.
+func (r *report) nameOf(parts []*settings.Part) string {
+	first := parts[0]
 	var names []string
-	for _, p := range first.Equal {
+	for _, p := range parts {
 		if p.Name != "" {
 			names = append(names, p.Name)
 		}
@@ -55,12 +56,13 @@ func (r *report) describe(first *settings.Part) string {
 	for _, p := range first.Equal {
 		lines = append(lines, p.Position)
 	}
-	return r.describeAt(first, lines)
+	return r.describeAt(first.Equal, lines)
 }
 
-func (r *report) describeAt(first *settings.Part, lines []scan.Position) string {
-	text := strings.ToUpper(string(first.Side[:1])) + string(first.Side[1:])
-	if name := r.nameOf(first); name != "" {
+func (r *report) describeAt(parts []*settings.Part, lines []scan.Position) string {
+	side := string(parts[0].Side)
+	text := strings.ToUpper(side[:1]) + side[1:]
+	if name := r.nameOf(parts); name != "" {
 		text += " (" + name + ")"
 	}
 	if where := r.where(lines...); where != "" {

@@ -1,6 +1,8 @@
 package audit
 
 import (
+	"cmp"
+
 	"kaenlog/engine/internal/audit/judge"
 	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/settings"
@@ -51,8 +53,19 @@ var questions = map[string]struct {
 		"ถ้า commit ก่อน งานที่ค้างอยู่ตอน crash จะถูกข้าม"}},
 }
 
+// possibleValue returns a risky one that the input shows, which an assumption does not replace.
+func possibleValue(q judge.Question) (v settings.PossibleValue) {
+	for _, p := range q.Parts {
+		v = cmp.Or(v, p.Values[q.Setting].Possible)
+	}
+	return v
+}
+
 // placeOf returns the line that leaves a value open, or else its client's.
 func placeOf(q judge.Question) scan.Position {
+	if v := possibleValue(q); v.Line > 0 {
+		return v.Position
+	}
 	p := q.Parts[0]
 	if v := p.Values[q.Setting]; v.Line > 0 || p.Side == scan.Topic {
 		return v.Position
@@ -78,11 +91,27 @@ func (r *report) questionDetail(q judge.Question) string {
 			"kafka-python 2 defaults to acks=1 without idempotence, and 3 to all with it.",
 			"default ของ kafka-python 2 คือ acks=1 ไม่มี idempotence ส่วนรุ่น 3 คือ all และมี idempotence")
 	}
+	if v := possibleValue(q); v.Line > 0 {
+		return why + " " + r.Language.Say("This line has {0}, so we will not assume a better value. "+
+			"If the line never applies, leave it out or override the value.",
+			"บรรทัดนี้ตั้งไว้เป็น {0} เราจึงไม่สมมติค่าที่ดีกว่านั้น "+
+				"ถ้าบรรทัดนี้ไม่มีผล ให้เอาออกหรือ override ค่า", v.Text) + r.profileHint()
+	}
 	if len(q.Parts) > 1 {
 		why += " " + r.Language.Say("If your {0}s differ, answer for the weakest.",
 			"ถ้าแต่ละ {0} ไม่เท่ากัน ให้ตอบค่าที่เสี่ยงที่สุด", string(p.Side))
 	}
 	return why
+}
+
+func (r *report) profileHint() string {
+	for _, c := range r.Choices {
+		if c.Name == settings.ProfileChoice {
+			return r.Language.Say(" If it is another profile's, choose your profile.",
+				" ถ้าเป็นของ profile อื่น ให้เลือก profile ที่ใช้")
+		}
+	}
+	return ""
 }
 
 // questionHelp says how to find the value.

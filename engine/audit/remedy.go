@@ -62,7 +62,7 @@ func (r *report) edits() (all []edit) {
 	for _, p := range r.remediedParts() {
 		for _, e := range p.Edits(r.remedy.Measures) {
 			next := edit{Edit: e.Edit}
-			if place := r.describeAt(p, e.Lines); place != last {
+			if place := r.describeAt(e.Parts, e.Lines); place != last {
 				next.place, last = place, place
 			}
 			all = append(all, next)

@@ -2,9 +2,7 @@ package audit
 
 import (
 	"slices"
-	"strings"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/internal/audit/judge"
 	"kaenlog/engine/internal/audit/search"
 	"kaenlog/engine/internal/audit/settings"
@@ -68,62 +66,4 @@ func shownVerdict(o *judge.Outcome) search.Verdict {
 		return o.AtBest
 	}
 	return o.Verdict
-}
-
-// warnings adds those about values that the search cannot play.
-func (r *report) warnings() []settings.Warning {
-	all := slices.Clone(r.Warnings)
-	if !r.canSearch() {
-		return all
-	}
-	for _, p := range r.Parts {
-		adjusted := judge.FirstCase(r.Settings).With(p).Config().Adjusted()
-		for _, k := range r.ShownKeys(p) {
-			if text := adjusted[k.Name]; text != "" {
-				w := settings.Warning{Setting: k.Name, Position: p.Values[k.Name].Position,
-					Message: r.Language.Say("The search uses {0}={1}, the nearest that it can play.",
-						"การค้นหาใช้ {0}={1} ซึ่งเป็นค่าใกล้สุดที่จำลองได้", k.Name, text)}
-				isExplained := k.Name == settings.MinISR && text == p.Text(settings.Replicas)
-				if !isExplained && !slices.Contains(all, w) {
-					all = append(all, w)
-				}
-			}
-		}
-	}
-	return all
-}
-
-// idsOf lists those of some problems whose outcome passes a test.
-func (r *report) idsOf(problems []search.Problem, test func(*judge.Outcome) bool) string {
-	var ids []string
-	for _, p := range search.Problems {
-		if slices.Contains(problems, p) && test(r.outcome(p)) {
-			ids = append(ids, string(p))
-		}
-	}
-	return strings.Join(ids, ", ")
-}
-
-// exit returns the exit status, and the lines for standard error.
-func (r *report) exit(isStrict bool) (status int, stderr string) {
-	switch found := r.idsOf(r.asked, func(o *judge.Outcome) bool { return o.Found }); {
-	case r.Refused != "":
-		return cli.ExitFailed, complaint("the client would refuse these settings")
-	case !r.Recognised:
-		return cli.ExitFailed, complaint("no setting was recognised")
-	case found != "":
-		status, stderr = cli.ExitFailed, complaint("found "+found)
-	}
-	problems := r.asked
-	if problems == nil {
-		problems = r.shownProblems()
-	}
-	undecided := r.idsOf(problems, func(o *judge.Outcome) bool { return o.Group == judge.Undecided })
-	switch {
-	case undecided == "":
-		return status, stderr
-	case isStrict:
-		return cli.ExitFailed, stderr + complaint("cannot tell: "+undecided)
-	}
-	return status, stderr + complaint("cannot tell: "+undecided+" (--strict makes this an error)")
 }

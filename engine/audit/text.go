@@ -26,11 +26,15 @@ func (r *report) text() string {
 	p.paragraph("", r.Language.Say("Can these settings lose data? {0}",
 		"setting ชุดนี้ทำให้ข้อมูลหายได้ไหม: {0}", r.headline()))
 	p.paragraph("", r.advice())
+	p.writeWarnings(p.caveats())
 	p.writeFix()
 	p.writeUndecided()
 	p.writeCareful()
 	p.writeBounds()
-	p.writeWarnings()
+	if warnings := r.warnings(); len(warnings) > 0 {
+		p.heading("Warnings", "คำเตือน")
+		p.writeWarnings(warnings)
+	}
 	p.writeVerdicts()
 	p.writeSettings()
 	return p.String()
@@ -103,9 +107,27 @@ func (p *printer) writeUndecided() {
 	}
 	p.WriteString("\n" + heading + "\n")
 	for _, q := range asked {
-		p.paragraph("  ", p.Language.Say("{0} Answer with --set {1}=VALUE", "{0} ตอบด้วย --set {1}=VALUE",
-			p.questionTitle(q), q.Setting))
-		p.paragraph("    ", p.at(p.questionDetail(q), placeOf(q)))
+		p.writeQuestion(q)
+	}
+	for _, o := range p.group(judge.Undecided) {
+		if o.ShortRetries != nil {
+			p.paragraph("  ", p.at(p.doubt(o), o.ShortRetries.Causes(settings.Retries)...))
+		}
+	}
+}
+
+func (p *printer) writeQuestion(q judge.Question) {
+	title, line := p.questionTitle(q), placeOf(q)
+	if possibleValue(q).Text == "" {
+		title += p.Language.Say(" Answer with --assume {0}=VALUE", " ตอบด้วย --assume {0}=VALUE",
+			q.Setting)
+	}
+	p.paragraph("  ", title)
+	if quote := p.Quote(line, q.Setting); quote != "" {
+		p.paragraph("    ", p.at(quote, line))
+		p.paragraph("    ", p.questionDetail(q))
+	} else {
+		p.paragraph("    ", p.at(p.questionDetail(q), line))
 	}
 }
 
@@ -131,12 +153,9 @@ func (p *printer) writeBounds() {
 	p.paragraph("", p.bounds())
 }
 
-func (p *printer) writeWarnings() {
-	for i, w := range p.warnings() {
-		if i == 0 {
-			p.heading("Warnings", "คำเตือน")
-		}
-		p.WriteString("  " + cli.OneLine(p.at(w.Message, w.Position)) + "\n")
+func (p *printer) writeWarnings(warnings []settings.Warning) {
+	for _, g := range grouped(warnings) {
+		p.WriteString("  " + cli.OneLine(p.at(g.message, g.lines...)) + "\n")
 	}
 }
 
@@ -147,7 +166,10 @@ func (p *printer) writeVerdicts() {
 		}
 		v := shownVerdict(o)
 		verdict := p.verdict(v)
-		if o.Group == judge.Undecided || !judge.IsPasted(p.Settings, o.Problem) {
+		if o.Group == judge.Undecided {
+			verdict = p.Language.Say("we cannot tell. With our guesses: {0}",
+				"ยังบอกไม่ได้ ผลตามที่เราเดา: {0}", verdict)
+		} else if !judge.IsPasted(p.Settings, o.Problem) {
 			verdict = p.Language.Say("{0}, if the assumed values are right",
 				"{0} ถ้าค่าที่สมมติไว้ถูกต้อง", verdict)
 		}
@@ -180,7 +202,9 @@ func (p *printer) writeSettings() {
 		for _, k := range p.ShownKeys(part) {
 			v := part.Values[k.Name]
 			source := cmp.Or(p.where(v.Position), p.Language.Say(string(v.Source), thaiSources[v.Source]))
-			if part.IsOpen(k.Name) {
+			if v.Source == settings.FromFlag { // an assumption keeps the line that it stands in for
+				source = p.at(p.Language.Say(string(v.Source), thaiSources[v.Source]), v.Position)
+			} else if part.IsOpen(k.Name) {
 				source = p.at(p.Language.Say("unknown, assumed to be {0}", "ไม่รู้ค่า จึงสมมติเป็น {0}", v.Text),
 					v.Position)
 				v.Text = "?"

@@ -23,6 +23,8 @@ export interface Report {
   advice: string;
   /** the limits of the search, for the grey line; "" without a search */
   bounds: string;
+  /** the warnings that belong beside the headline */
+  caveats: Warning[];
   fix: Problem[];
   /** null while it is being searched, and if there is none */
   remedy: Remedy | null;
@@ -59,6 +61,8 @@ export interface Problem {
   title: string;
   /** why it happens, and how many faults it takes */
   detail: string;
+  /** why it is undecided, if no question says so; else "" */
+  doubt: string;
   /** those that cause it */
   lines: number[];
   /** a page of the course, without ".html" */
@@ -123,6 +127,6 @@ export interface Setting {
 
 export interface Warning {
   message: string;
-  setting: string | null;
-  line?: number;
+  /** the first few that it is about; `marks` has them all */
+  lines: number[];
 }

@@ -1,4 +1,4 @@
-// The remedy: the changes as a diff or in words, their cost, and the buttons to try and to copy them.
+// The remedy: the changes as a diff or in words, their cost, and buttons to try and copy them.
 
 import { CODE, button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";

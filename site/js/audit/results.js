@@ -1,18 +1,22 @@
 // The answer: a headline, the three groups of problems, and the bounds of the search.
 
-import { Disclosure, button } from "../../ui/controls.js";
+import { CODE, Disclosure, button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
+import { shorten } from "../../ui/i18n.js";
 import { playgroundPage } from "../../ui/player/kafka-notes.js";
 import { icon } from "../../ui/stage/marks.js";
 import { find } from "../dom.js";
 import { findingView } from "./finding.js";
 import { progressView } from "./progress.js";
 import { remedyView } from "./remedy.js";
+import { warningsView } from "./warnings.js";
 
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { Problem, Question, Report } from "./answer.js" */
 /** @import { PasteView } from "./paste.js" */
 /** @import { Audit, Step } from "./state.js" */
+
+const MAX_QUOTE_LENGTH = 120;
 
 /** @param {Audit} audit */
 function headlineOf({ t, report, error, isStale, isEmpty, controller: { state } }) {
@@ -63,6 +67,7 @@ export class ResultsView {
         advice && h("p", null, advice),
         hint && h("p", null, hint),
         h("div", { class: "alert", role: "alert", hidden: !alert }, alert)),
+      !isStale && report && report.caveats.length > 0 && warningsView(this.paste, report.caveats),
       this.changesView(),
       report && h("div", { class: "groups" },
         this.fixGroup(report), this.undecidedGroup(report), this.carefulGroup(report)),
@@ -98,7 +103,8 @@ export class ResultsView {
     const { t } = this.audit;
     if (undecided.length === 0 && questions.length === 0) return null;
     return groupView("undecided", [icon("ask"), t("audit.undecided")],
-      h("ul", null, questions.map((question, index) => this.questionView(question, index))),
+      h("ul", null, questions.map((question, index) => this.questionView(question, index)),
+        undecided.map(({ id, doubt }) => doubt && h("li", { key: id, class: "problem" }, doubt))),
       undecided.length > 0 && h("small", null, t("audit.depends"), " ",
         undecided.map(({ title }) => title).join(" · ")));
   }
@@ -137,7 +143,9 @@ export class ResultsView {
    * @param {number} index
    */
   questionView({ setting, title, detail, line, answers, help }, index) {
-    const { t, page } = this.audit;
+    const { t, page, text, marks } = this.audit;
+    // An edit clears the marks, because it may move the lines.
+    const quote = marks.length > 0 && text.split("\n", line)[line - 1]?.trim();
     const id = `question-${index}`;
     const key = `${setting} ${line}`;
     const isUnsure = this.unsure === key;
@@ -148,7 +156,8 @@ export class ResultsView {
     // A question may quote the paste, which a translation service must not get.
     return h("li", { key, class: "problem", translate: "no" },
       h("h4", { id }, title),
-      h("p", null, this.paste.chip(line), " ", detail),
+      h("p", null, this.paste.chip(line), " ",
+        quote && [h("code", CODE, shorten(quote, MAX_QUOTE_LENGTH)), h("br", null)], detail),
       h("div", { class: "answers", role: "group", "aria-labelledby": id },
         answers.map((answer) => this.changeButton(answer.label, answer)),
         button(t("audit.unsure"), toggleHelp, { "aria-expanded": isUnsure })),

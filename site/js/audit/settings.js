@@ -6,8 +6,9 @@ import { copyBox } from "../../ui/export.js";
 import { withoutShare } from "../../ui/share-link.js";
 import { Fields } from "./fields.js";
 import { fragmentOf } from "./link.js";
+import { warningsView } from "./warnings.js";
 
-/** @import { Part, Report, Setting, Warning } from "./answer.js" */
+/** @import { Part, Report, Setting } from "./answer.js" */
 /** @import { PasteView } from "./paste.js" */
 /** @import { Audit } from "./state.js" */
 
@@ -36,7 +37,7 @@ export class SettingsView {
     const { parts, warnings, choices, link } = report;
     if (parts.length + warnings.length + Object.keys(choices).length === 0) return null;
     const otherCount = parts.flatMap((part) => this.rowsOf(part, false)).length;
-    const shown = warnings.filter(({ line }) => line).slice(0, MAX_WARNINGS);
+    const shown = warnings.filter(({ lines }) => lines.length > 0).slice(0, MAX_WARNINGS);
     const folded = warnings.filter((warning) => !shown.includes(warning));
     const toggle = () => {
       this.isChanging = !isChanging;
@@ -50,11 +51,11 @@ export class SettingsView {
       this.fields.otherError(),
       this.choicesView(choices),
       this.partsView(parts, true),
-      shown.length > 0 && this.warningsView(shown),
+      shown.length > 0 && warningsView(this.paste, shown),
       otherCount > 0 && this.more.render(t("audit.more", { count: otherCount }),
         () => this.partsView(parts, false)),
       folded.length > 0 && this.notes.render(t("audit.notes", { count: folded.length }),
-        () => this.warningsView(folded)),
+        () => warningsView(this.paste, folded)),
       link.length > 0 && this.link.render(t("audit.share"),
         () => copyBox(t, t("audit.link"), withoutShare(location.href) + fragmentOf(report), 3)));
   }
@@ -114,11 +115,5 @@ export class SettingsView {
     return this.fields.view(`${partIndex}-${name}`,
       [label, " ", label !== name && h("small", CODE, name)],
       { name, options, value: source === "unknown" ? "" : value });
-  }
-
-  /** @param {Warning[]} warnings */
-  warningsView(warnings) {
-    return h("ul", { class: "warnings", translate: "no" },
-      warnings.map(({ line, message }) => h("li", null, this.paste.chip(line), " ", message)));
   }
 }

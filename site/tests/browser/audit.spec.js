@@ -51,6 +51,7 @@ test("a remedy can be copied, tried and undone @smoke", async ({ page, site, con
 test("a question offers help, and its answer checks again", async ({ page, site }) => {
   const { button, paste, undecided, headline } = await open(page, site);
   await paste.fill("acks=${ACKS}\nreplication.factor=3\nmin.insync.replicas=2");
+  await expect(undecided.getByRole("code")).toHaveText("acks=${ACKS}");
   const before = await undecided.getByRole("listitem").innerText();
   await button("audit.unsure").click();
   expect((await undecided.getByRole("listitem").innerText()).length).toBeGreaterThan(before.length);
@@ -59,6 +60,24 @@ test("a question offers help, and its answer checks again", async ({ page, site 
   await expect(undecided).toBeHidden();
   await button("play.undo").click();
   await expect(undecided).toBeVisible();
+});
+
+test("the answer names an untested risk, and a hidden value", async ({ page, site }) => {
+  const { button, paste, verdicts, values, headline } = await open(page, site);
+  await paste.fill("replication.factor=3\nmin.insync.replicas=2\nretention.ms=1000");
+  await expect(headline).toHaveText(/^Possibly/);
+  await expect(verdicts).toContainText("line 3 retention.ms is below");
+  await paste.fill(PASTE);
+  await button("audit.change").click();
+  await values.getByRole("combobox", { name: "acks" }).selectOption("all");
+  await expect(verdicts).toContainText("line 2 Your override acks=all hides the riskier value 1");
+});
+
+test("a remedy for code is in words, with nothing to copy", async ({ page, site }) => {
+  const { button, remedy } = await open(page, site);
+  await button("audit.example.go").click();
+  await expect(remedy).toContainText("Set RequiredAcks to kafka.RequireAll.");
+  await expect(remedy.getByRole("insertion").or(button("copy.button", remedy))).toHaveCount(0);
 });
 
 test("a paste folds when the reader is done, and not while typing", async ({ page, site }) => {

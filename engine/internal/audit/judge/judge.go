@@ -29,6 +29,9 @@ type Outcome struct {
 	AtBest      search.Verdict // with careful values for the open ones
 	HasNoRemedy bool           // in the client of the worst case
 
+	// ShortRetries is the producer that leaves Failed undecided although its values are known.
+	ShortRetries *settings.Part
+
 	// Only for Fix.
 	Culprit Case
 	Causes  []string // among settings.Measures
@@ -106,8 +109,19 @@ func (j *Judge) outcomeOf(all, fixable spread) *Outcome {
 		o.Group = Undecided
 	case o.Found && isPasted:
 		o.Group, o.HasNoRemedy = Careful, all.isAlwaysWorse()
+	case o.Problem == search.Failed && o.Faults > 0:
+		if i := slices.IndexFunc(all.read.cases, hasShortRetries); i >= 0 {
+			o.Group, o.ShortRetries = Undecided, all.read.cases[i].Producer
+		}
 	}
 	return o
+}
+
+// electionMs is about how long a client takes to find a new leader once a session has ended.
+const electionMs = 1000
+
+func hasShortRetries(c Case) bool {
+	return c.Producer.RetriesMayEndWithin(c.Topic.Number(settings.BrokerSession) + electionMs)
 }
 
 // linesOf returns those of a case that some measures correct, and the same lines of equal parts.

@@ -26,6 +26,7 @@ func Questions(s *settings.Settings, outcomes []*Outcome) []Question {
 		for _, q := range open {
 			isUnknown := q.Parts[0].Values[q.Setting].Source == settings.Unknown
 			switch {
+			case o.ShortRetries != nil:
 			case o.Group == Undecided && (bears(q) || !slices.ContainsFunc(open, bears)),
 				o.Group == Fix && o.Problem == search.Lost && isUnknown && bears(q):
 				isAsked[q.Setting] = true

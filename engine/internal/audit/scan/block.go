@@ -30,8 +30,9 @@ func (s *scanner) newBlock(b Block, line int) int {
 }
 
 var (
-	setter     = Pattern(`(?i)(^|\.)(put|set|add|with|update|load|insert|append|push)\w*$`)
-	copier     = Pattern(`(?i)(^|\.)(putAll|update|load|bind|(deep_)?merge|assign|build\w+Properties)$`)
+	setter = Pattern(`(?i)(^|\.)(put|set|add|with|update|load|insert|append|push)\w*$`)
+	copier = Pattern(
+		`(?i)(^|\.)(putAll|update|load|bind|(deep_)?merge|assign|build\w+Properties)$`)
 	mapLiteral = Pattern(`^(\{|\w*[mM]apOf\()$`)
 	logger     = Pattern(`(?i)(^|\.)_?(log|logger|logging|slog|console)\.|print(f|ln)?$|errorf$`)
 	branch     = Pattern(`^[\s}]*(if|else|elif|elsif|unless|switch|case|default|when|match)\b|` +

@@ -8,7 +8,7 @@ var (
 	keyVariable   = Pattern(`^\$?[a-z]\w*(\.(getKey|[kK]ey|to_s|toString))?$`)
 )
 
-// noteMerge records such a statement, if one starts at a token. See noteCopy for a plain method call.
+// noteMerge records such a statement, if one starts at a token. A copier needs no case here.
 func (n *nesting) noteMerge(i int) {
 	if !n.at(i).isWord() {
 		return

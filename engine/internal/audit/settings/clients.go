@@ -92,6 +92,7 @@ type library struct {
 	unknown                          []string // the settings whose defaults are not known
 	maxInFlight                      int64    // with idempotence
 	manyRetries                      string   // for a remedy, if nothing but their number ends them
+	maxBackoffMs                     int64    // the backoff at least doubles, up to this
 	lateCommit                       values   // what makes it commit after the work
 	resolveProducer, resolveConsumer func(*Part)
 }
@@ -118,6 +119,20 @@ func (lib *library) use(side scan.Side) *regexp.Regexp {
 func (lib *library) defaultOf(k Key) string { return cmp.Or(lib.defaults[k.Name], k.Default) }
 
 func (lib *library) enoughRetries() string { return cmp.Or(lib.manyRetries, itoa(maxInt)) }
+
+// RetriesMayEndWithin reports whether a producer can use up its retries in that time. The search
+// cannot show this: Java's producer waits for a new leader, whereas these clients count attempts.
+func (p *Part) RetriesMayEndWithin(outageMs int64) bool {
+	if p.library.manyRetries == "" || p.IsAbsent || p.discardsErrors() {
+		return false
+	}
+	retries, pauseMs := p.Number(Retries), min(max(p.Number(RetryBackoff), 1), maxInt)
+	for ; retries > 0 && pauseMs < p.library.maxBackoffMs; retries-- {
+		outageMs -= pauseMs
+		pauseMs = min(2*pauseMs, p.library.maxBackoffMs)
+	}
+	return retries*pauseMs < outageMs
+}
 
 func (lib *library) idempotentInFlight() int64 {
 	return cmp.Or(lib.maxInFlight, meta.MaxIdempotentInFlight)

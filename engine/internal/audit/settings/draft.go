@@ -117,6 +117,7 @@ func (r *reading) buildClients() {
 					continue // the source's own part stands for it
 				}
 			}
+			r.HasSourceCode = r.HasSourceCode || r.document(d.document).hasSigns
 			d.doubtOverridden()
 			if inherited[base] == nil {
 				inherited[base] = r.alternativesOf(base)

@@ -11,9 +11,10 @@ import (
 // instruction in words.
 type Edit struct{ Remove, Add, Instruction string }
 
-// PlacedEdit is an edit, and the lines at or beside which to make it.
+// PlacedEdit is an edit, the parts that need it, and the lines at or beside which to make it.
 type PlacedEdit struct {
 	Edit
+	Parts []*Part
 	Lines []scan.Position
 }
 
@@ -31,23 +32,24 @@ func (p *Part) Changed(measures []string) values {
 // Edits returns those that apply some measures to a part and its equals, whose formats may differ.
 func (p *Part) Edits(measures []string) (all []PlacedEdit) {
 	index := map[Edit]int{}
-	add := func(e Edit, at scan.Position) {
+	add := func(e Edit, part *Part, at scan.Position) {
 		if _, exists := index[e]; !exists {
 			index[e] = len(all)
 			all = append(all, PlacedEdit{Edit: e})
 		}
-		all[index[e]].Lines = append(all[index[e]].Lines, at)
+		placed := &all[index[e]]
+		placed.Parts, placed.Lines = append(placed.Parts, part), append(placed.Lines, at)
 	}
 	changed := p.Changed(measures)
 	if p.brokers.count > 0 && p.brokers.count < number(changed[Replicas]) {
 		add(Edit{Instruction: p.language.Say("Run {0} brokers.", "รัน broker {0} ตัว",
-			changed[Replicas])}, p.brokers.at)
+			changed[Replicas])}, p, p.brokers.at)
 	}
 	for _, k := range allKeys {
 		for _, equal := range p.Equal {
 			old, text := equal.given[k.Name], changed[k.Name]
 			if text != "" && (old.Source != FromFile || old.Text != text) {
-				add(equal.edit(k.Name, text), cmp.Or(old.Position, equal.Position))
+				add(equal.edit(k.Name, text), equal, cmp.Or(old.Position, equal.Position))
 			}
 		}
 	}

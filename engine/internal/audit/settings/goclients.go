@@ -73,8 +73,9 @@ var kafkaGo = &library{
 	defaults: values{Acks: "0", Idempotence: "false", Retries: "9", InFlight: "1",
 		DeliveryTimeout: noLimit, Reset: "earliest", AutoCommit: "false", PollRecords: "1",
 		Session: "30000"},
-	unknown:     []string{Commits}, // until the code shows how it reads
-	manyRetries: "99",
+	unknown:      []string{Commits}, // until the code shows how it reads
+	manyRetries:  "99",
+	maxBackoffMs: 1000,
 	resolveProducer: func(p *Part) {
 		if p.discardsErrors() {
 			p.Values[Acks] = Value{Text: "0", Source: Implied, Position: p.Values[Async].Position}

@@ -31,6 +31,7 @@ var kafkaJS = &library{
 		Linger: "0", DeliveryTimeout: noLimit, Session: "30000"},
 	maxInFlight:     maxInt,
 	manyRetries:     "100",
+	maxBackoffMs:    30_000,
 	resolveProducer: (*Part).checkIdempotence,
 }
 

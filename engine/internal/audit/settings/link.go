@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"maps"
 	"slices"
 
 	"kaenlog/engine/internal/audit/scan"
@@ -20,6 +21,7 @@ func (s *Settings) Link() (lines []string, client Client) {
 	if !slices.Contains([]Client{Java, Spring, Librdkafka}, client) {
 		client, isPlain = Java, false
 	}
+	firstTopic := s.Of(scan.Topic)[0]
 	for i, p := range s.Parts {
 		prefix := ""
 		if !isPlain {
@@ -32,8 +34,21 @@ func (s *Settings) Link() (lines []string, client Client) {
 		if !p.IsAbsent {
 			lines = append(lines, p.properties(prefix)...)
 		}
+		if p == firstTopic {
+			lines = append(lines, s.untestedProperties(p, prefix)...)
+		}
 	}
 	return lines, client
+}
+
+// untestedProperties keeps the caveats in a link, except those that would add a topic to it.
+func (s *Settings) untestedProperties(topic *Part, prefix string) (lines []string) {
+	for _, name := range slices.Sorted(maps.Keys(s.untested)) {
+		if !topic.IsAbsent || !isOfCluster(name) {
+			lines = append(lines, prefix+name+"="+s.untested[name])
+		}
+	}
+	return lines
 }
 
 func (p *Part) properties(prefix string) (lines []string) {

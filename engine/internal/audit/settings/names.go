@@ -144,6 +144,9 @@ func (r *reading) warnOfUnmodelled(c candidate) bool {
 		return false
 	}
 	r.Recognised = true
+	if r.noteUntested(c.name, c.Entry) {
+		return true
+	}
 	if !slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Setting == c.name }) {
 		r.warn(c, "{0} is not modelled: the search runs as if it were not set.",
 			"ตัวตรวจไม่ได้จำลอง {0} จึงค้นหาเหมือนไม่ได้ตั้งค่านี้", c.name)

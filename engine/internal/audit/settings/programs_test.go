@@ -267,7 +267,7 @@ func TestAFactoryThatIgnoresTheYAMLGetsAWarning(t *testing.T) {
 }
 
 func TestAnAnswerLeavesShownValuesAlone(t *testing.T) {
-	s := mustPaste(t, "- acks: 1\n- acks: ${X}", Options{Answers: values{Acks: "all"}})
+	s := mustPaste(t, "- acks: 1\n- acks: ${X}", Options{Assume: values{Acks: "all"}})
 	if got := brief(s); got != "java 1 false; java all true" {
 		t.Error(got)
 	}

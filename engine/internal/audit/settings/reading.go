@@ -55,8 +55,8 @@ type reading struct {
 var yamlFile = scan.Pattern(`(?i)\.ya?ml$`)
 
 func interpret(text scan.Result, o Options) (*Settings, error) {
-	r := &reading{Settings: &Settings{Language: o.Language}, text: text,
-		dropsStaleChoices: o.DropsStaleChoices, chosen: findLibrary(o.Client),
+	r := &reading{Settings: &Settings{Language: o.Language, lines: text.Lines, untested: values{}},
+		text: text, dropsStaleChoices: o.DropsStaleChoices, chosen: findLibrary(o.Client),
 		documents: map[int]*document{}, connectors: map[scope]*draft{}, topicBlocks: map[int]*draft{},
 		byOwner: map[draftKey]*draft{}, shared: map[draftKey]*draft{},
 		configured: map[Client]scan.Entry{}, isRead: map[mention]bool{}}
@@ -67,6 +67,7 @@ func interpret(text scan.Result, o Options) (*Settings, error) {
 		func(e scan.Entry) bool { return e.Key == "" || len(e.Key) > scan.MaxKeyLength })
 	r.indexDocuments(entries)
 	r.detectClients(entries)
+	entriesWithProfiles := slices.Clone(entries)
 	entries, err := r.chooseProfiles(entries, o.Set[ProfileChoice])
 	if err != nil {
 		return nil, err
@@ -85,8 +86,9 @@ func interpret(text scan.Result, o Options) (*Settings, error) {
 		return nil, err
 	}
 	r.findUnread(entries)
-	r.applyUnread()
-	r.warnOfUnusedFiles()
+	r.applyUnread(entriesWithProfiles)
+	r.findRiskyOffsets(entries)
+	r.warnOfUnusedFiles(entriesWithProfiles)
 	slices.SortStableFunc(r.Parts, func(a, b *Part) int {
 		return slices.Index(Sides, a.Side) - slices.Index(Sides, b.Side)
 	})

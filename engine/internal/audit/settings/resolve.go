@@ -120,15 +120,16 @@ func commitInBackground(p *Part) {
 func (p *Part) resolveTopic() {
 	v, brokers := p.Values[Replicas], p.brokers.count
 	lacksBrokers := brokers > 0 && p.Number(Replicas) > brokers
-	if lacksBrokers && v.Source == FromFlag { // the user's value may be for a larger cluster
+	isOverride := v.Source == FromFlag && !v.isAssumption
+	if lacksBrokers && isOverride { // the user's value may be for a larger cluster
 		p.warn(Replicas, "The input has {0:broker}, but the check uses your {1} replicas.",
 			"ในข้อมูลมี broker {0} ตัว แต่ตัวตรวจใช้ {1} replica ตามที่คุณกำหนด", brokers, v.Text)
 	} else if lacksBrokers {
-		if v.Source == FromFile {
+		if p.isSet(Replicas) {
 			p.warn(Replicas, "With {0:broker}, a topic cannot have {1} replicas.",
 				"มี broker แค่ {0} ตัว topic จึงมี {1} replica ไม่ได้", brokers, v.Text)
 		}
-		if v.Source == FromFile || brokers == 1 {
+		if p.isSet(Replicas) || brokers == 1 {
 			v = Value{Source: Implied, Position: p.brokers.at}
 		}
 		v.Text = itoa(brokers)

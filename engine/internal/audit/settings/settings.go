@@ -41,13 +41,15 @@ type Value struct {
 	Text   string
 	Source Source
 	scan.Position
+	Possible PossibleValue // if it is unknown
 
-	written  string    // the name that the text has for it, if that is no secret
-	line     plainLine // if the value can be replaced in it
-	isLogged bool      // so a default is no sign that somebody has set it
-	isCustom bool      // it is certainly set, but to a name that only the brokers may know
-	refusal  string    // why the client would not start with what the text has
-	note     string    // a warning that an override makes void
+	written      string    // the name that the text has for it, if that is no secret
+	line         plainLine // if the value can be replaced in it
+	isAssumption bool      // the user's, which unlike an override gives way to the input
+	isLogged     bool      // so a default is no sign that somebody has set it
+	isCustom     bool      // it is certainly set, but to a name that only the brokers may know
+	refusal      string    // why the client would not start with what the text has
+	note         string    // a warning that an override makes void
 }
 
 // Warning is about a setting, a line, both or neither.
@@ -72,7 +74,7 @@ type Choice struct {
 type Options struct {
 	Client   Client            // or "" to let the text decide
 	Set      map[string]string // choices, and values that override those of every part
-	Answers  map[string]string // values for the parts that do not show their own
+	Assume   map[string]string // values for the parts that do not show their own
 	Measures []string          // the settings of some Measures to apply
 	Language language
 
@@ -82,12 +84,17 @@ type Options struct {
 
 // Settings are those in effect.
 type Settings struct {
-	Parts      []*Part // at least one for each of Sides, in that order
-	Warnings   []Warning
-	Choices    []Choice
-	Refused    string // why a client would not start, or ""
-	Recognised bool   // at least one setting, client or broker
-	Language   language
+	Parts         []*Part // at least one for each of Sides, in that order
+	Warnings      []Warning
+	Caveats       []Caveat
+	Choices       []Choice
+	Refused       string // why a client would not start, or ""
+	Recognised    bool   // at least one setting, client or broker
+	HasSourceCode bool   // of a client
+	Language      language
+
+	untested values // the least of each of untestedRisks, for a link
+	lines    scan.Lines
 }
 
 // Sides are those that a Part can have. A topic's part has the brokers' settings too.
@@ -110,7 +117,7 @@ func Read(files []scan.File, o Options) (*Settings, error) {
 	if err != nil {
 		return nil, err
 	}
-	answers, err := parseValues(o.Answers, l)
+	assumed, err := ParseAssumptions(o.Assume, l)
 	if err != nil {
 		return nil, err
 	}
@@ -128,9 +135,13 @@ func Read(files []scan.File, o Options) (*Settings, error) {
 		return nil, err
 	}
 	s.override(overrides)
+	s.assume(assumed)
 	for i, p := range s.Parts {
-		s.Parts[i] = p.answer(answers).Apply(o.Measures)
+		s.Parts[i] = p.Apply(o.Measures)
 	}
+	// A measure replaces the value that a caveat is about.
+	s.Caveats = slices.DeleteFunc(s.Caveats,
+		func(c Caveat) bool { return slices.Contains(o.Measures, c.Setting) })
 	s.mergeEqualParts()
 	topics := len(s.Of(scan.Topic))
 	if topics*(len(s.Parts)-topics) > MaxCombinations {
@@ -181,25 +192,6 @@ func (s *Settings) Of(side scan.Side) (parts []*Part) {
 // Has reports whether the input says anything about a side.
 func (s *Settings) Has(side scan.Side) bool { return !s.Of(side)[0].IsAbsent }
 
-func (s *Settings) override(values map[string]string) {
-	s.Recognised = s.Recognised || len(values) > 0
-	for _, k := range allKeys {
-		parts := s.Of(k.part())
-		if values[k.Name] == "" || len(parts) == 1 {
-			continue
-		}
-		for _, p := range parts { // the user may have meant only one of them
-			if v := p.Values[k.Name]; v.Source == FromFile && v.Text != values[k.Name] {
-				s.addWarning(Warning{s.Language.Say("The check uses your value of {0} here too.",
-					"ตัวตรวจใช้ค่า {0} ที่คุณกำหนดกับบรรทัดนี้ด้วย", k.Name), k.Name, v.Position})
-			}
-		}
-	}
-	for i, p := range s.Parts {
-		s.Parts[i] = p.With(values)
-	}
-}
-
 func (s *Settings) mergeEqualParts() {
 	var distinct []*Part
 	byValues := map[string]*Part{}
@@ -216,6 +208,7 @@ func (s *Settings) mergeEqualParts() {
 
 // summarise collects the warnings and the first refusal of all parts.
 func (s *Settings) summarise() {
+	s.sortCaveats()
 	for _, first := range s.Parts {
 		for _, p := range first.Equal {
 			s.Refused = cmp.Or(s.Refused, p.refused)

@@ -21,7 +21,7 @@ func mustPaste(t *testing.T, text string, o Options) *Settings {
 	if err != nil {
 		t.Fatalf("%v in\n%s", err, text)
 	}
-	all := fmt.Sprint(s.Warnings, s.Refused, s.Choices)
+	all := fmt.Sprint(s.Warnings, s.Caveats, s.Refused, s.Choices)
 	for _, p := range s.Parts {
 		all += fmt.Sprint(*p, p.Edits(Measures))
 	}

@@ -3,6 +3,8 @@ package settings
 import (
 	"maps"
 	"slices"
+
+	"kaenlog/engine/internal/audit/scan"
 )
 
 // What to put in the place of a value that the input does not tell.
@@ -24,6 +26,39 @@ func isCareful(name, text string) bool {
 	return isValid && text == carefulValues[name]
 }
 
+// isRiskier reports whether one valid value risks records more than another. "" risks nothing.
+func isRiskier(name, text, than string) bool {
+	if text == "" || text == than {
+		return false
+	}
+	switch name {
+	case Acks:
+		return text < than // 0, 1, all
+	case Reset:
+		return text == "latest"
+	case Retries, DeliveryTimeout, Replicas, MinISR:
+		return number(text) < number(than)
+	case InFlight, FlushMessages:
+		return number(text) > number(than)
+	}
+	return than == carefulValues[name]
+}
+
+// PossibleValue is a risky value that the input shows, and that may or may not apply.
+type PossibleValue struct {
+	Text string
+	scan.Position
+}
+
+// notePossible keeps the riskiest of the values that an unknown one may be.
+func (v *Value) notePossible(name, text string, at scan.Position) {
+	text, isValid := keyOf(name).parse(text)
+	isWorst := v.Possible.Text == "" || isRiskier(name, text, v.Possible.Text)
+	if isValid && isWorst && !isCareful(name, text) {
+		v.Possible = PossibleValue{text, at}
+	}
+}
+
 // IsOpen reports whether a value is unknown, or is a replica count or minimum that is not shown.
 func (p *Part) IsOpen(name string) bool {
 	source := p.Values[name].Source
@@ -31,23 +66,6 @@ func (p *Part) IsOpen(name string) bool {
 		return source == Unknown || source == Assumed || source == Default
 	}
 	return source == Unknown
-}
-
-// answer fills in the open values among some. Each keeps its line, which is still the one to fix.
-func (p *Part) answer(answers values) *Part {
-	if len(answers) == 0 {
-		return p
-	}
-	next := p.clone()
-	for name, text := range answers {
-		if v := p.Values[name]; p.IsOpen(name) {
-			v.Text, v.Source, v.note, v.refusal = text, FromFlag, "", ""
-			next.given[name] = v
-			next.IsAbsent = false
-		}
-	}
-	next.resolve()
-	return next
 }
 
 // Assume returns the part as it would be if its open values were some given ones. It leaves out

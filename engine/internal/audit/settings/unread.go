@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -84,17 +85,48 @@ func (r *reading) findUnread(entries []scan.Entry) {
 }
 
 // applyUnread makes the settings of the unread lines unknown.
-func (r *reading) applyUnread() {
-	isApplied := map[unreadLine]bool{} // by file
+func (r *reading) applyUnread(entries []scan.Entry) {
+	shown := r.unreadValues(entries)
+	var firsts []unreadLine // for each file and setting
+	unknowns := map[unreadLine]*Value{}
 	for _, line := range r.unread {
 		note := r.Language.Format(line.reason, line.setting)
 		r.addWarning(Warning{note, line.setting, line.Position})
 		key := unreadLine{Position: scan.Position{File: line.File}, setting: line.setting}
-		if !isApplied[key] {
-			isApplied[key] = true
-			r.makeUnknown(line.setting, Value{Source: Unknown, Position: line.Position, note: note})
+		if unknowns[key] == nil {
+			firsts = append(firsts, key)
+			unknowns[key] = &Value{Source: Unknown, Position: line.Position, note: note}
+		}
+		line.reason = message{}
+		unknowns[key].notePossible(line.setting, shown[line], line.Position)
+	}
+	for _, key := range firsts {
+		r.makeUnknown(key.setting, *unknowns[key])
+	}
+}
+
+// surelyOfTopic tells a topic's replicas from those of a workload or a database.
+var surelyOfTopic = scan.Pattern(`(?i)topic|factor`)
+
+// unreadValues returns the risky literals that unread lines give to the settings that they name.
+func (r *reading) unreadValues(entries []scan.Entry) map[unreadLine]string {
+	isUnread, all := map[scan.Position]bool{}, map[unreadLine]string{}
+	for _, line := range r.unread {
+		isUnread[line.Position] = true
+	}
+	for _, e := range entries {
+		if !isUnread[e.Position] {
+			continue
+		}
+		text, _ := r.expand(e, "")
+		for _, name := range mentionedSettings(e.Key) {
+			isRisky := isValid(name, text) && !isCareful(name, text)
+			if isRisky && (name != Replicas || surelyOfTopic().MatchString(e.Key)) {
+				all[unreadLine{Position: e.Position, setting: name}] = text
+			}
 		}
 	}
+	return all
 }
 
 // makeUnknown gives an unknown value to the parts that an unread line can belong to.
@@ -110,7 +142,10 @@ func (r *reading) makeUnknown(name string, unknown Value) {
 		if source := p.given[name].Source; source == "" || source == Default {
 			p.given[name], p.IsAbsent = unknown, false
 		}
-		isTaken = isTaken || p.given[name].Source == Unknown
+		if v := p.given[name]; v.Source == Unknown {
+			v.notePossible(name, unknown.Possible.Text, unknown.Possible.Position)
+			p.given[name], isTaken = v, true
+		}
 		if nearest == nil || p.Line <= unknown.Line {
 			nearest = p
 		}
@@ -128,8 +163,17 @@ func (r *reading) makeUnknown(name string, unknown Value) {
 }
 
 // warnOfUnusedFiles keeps a file that gave nothing from seeming to have been checked.
-func (r *reading) warnOfUnusedFiles() {
-	isUsed := map[string]bool{}
+func (r *reading) warnOfUnusedFiles(entries []scan.Entry) {
+	isUsed, hasEntries := map[string]bool{}, map[string]bool{}
+	for _, e := range entries {
+		hasEntries[e.File] = true
+	}
+	for _, code := range r.text.Code { // such as a backend.tf with only an empty block
+		hasEntries[code.File] = hasEntries[code.File] || terraformBlock().MatchString(code.Text)
+	}
+	for _, c := range r.Caveats {
+		isUsed[c.File] = true
+	}
 	for m := range r.isRead {
 		isUsed[r.text.Fragments[m.fragment].File] = true
 	}
@@ -139,11 +183,15 @@ func (r *reading) warnOfUnusedFiles() {
 	for _, p := range r.Parts {
 		isUsed[p.File], isUsed[p.brokers.at.File] = true, true
 	}
-	for _, f := range r.text.Fragments {
-		if r.Recognised && !isUsed[f.File] {
-			isUsed[f.File] = true
-			r.addWarning(Warning{Position: f.Position, Message: r.Language.Say(
-				"We found no setting in this file.", "ไม่พบ setting ในไฟล์นี้")})
+	for _, file := range slices.Sorted(maps.Keys(r.text.Lines)) {
+		switch at := (scan.Position{File: file, Line: 1}); {
+		case file == "", isUsed[file]:
+		case hasEntries[file]:
+			r.addCaveat(Remark, "", at, "We found no setting in this file.", "ไม่พบ setting ใน file นี้")
+		default:
+			r.addCaveat(EmptyFile, "", at,
+				"This file has no values at all. If a command wrote it, check that the command worked.",
+				"file นี้ไม่มีค่าอะไรเลย ถ้าสร้างจากคำสั่ง ให้ตรวจว่าคำสั่งนั้นทำงานสำเร็จ")
 		}
 	}
 }

@@ -116,6 +116,11 @@ func (r *reading) withConditional(lib *library, k Key, all, conditional []Value)
 		note: r.Language.Say("We cannot tell whether this line applies, so {0} is unknown.",
 			"บอกไม่ได้ว่าบรรทัดนี้มีผลหรือไม่ จึงไม่รู้ค่าของ {0}", k.Name)}
 	for _, v := range slices.Concat(all[last:], conditional) {
+		if v.Source == FromFile {
+			unknown.notePossible(k.Name, v.Text, v.Position)
+		}
+	}
+	for _, v := range slices.Concat(all[last:], conditional) {
 		if v.Text != "" && !isCareful(k.Name, v.Text) {
 			unknown.Text = v.Text
 			break
