@@ -83,6 +83,7 @@ func TestAnAssumptionFillsInGapsAndHidesNoRisk_CI(t *testing.T) {
 		{broker + "  b:\n    image: apache/kafka", all + "--fail-on unavailable", 1, "found unavailable"},
 		{"p.put(\"acks\", \"all\");\nif (x) p.put(\"acks\", \"0\");", all, 1, "This line has 0"},
 		{"A_REPLICATION_FACTOR=$X\nB_REPLICATION_FACTOR=1\nacks=all", all, 1, "This line has 1"},
+		{`kafka.producer.acks="0"`, all, 1, "does not replace the riskier value 0"},
 		{profiles, all, 1, "This line has 0"},
 		{profiles, all + "--set profile=default", 0, "no way"},
 		{"auto.offset.reset=earliest",

@@ -119,6 +119,7 @@ func (r *reading) unreadValues(entries []scan.Entry) map[unreadLine]string {
 			continue
 		}
 		text, _ := r.expand(e, "")
+		text = strings.Trim(text, `"'`) // which TOML and HOCON have around a string
 		for _, name := range mentionedSettings(e.Key) {
 			isRisky := isValid(name, text) && !isCareful(name, text)
 			if isRisky && (name != Replicas || surelyOfTopic().MatchString(e.Key)) {
