@@ -209,6 +209,29 @@ func TestTheHeadlineSaysWhyAConsumerCannotGoOn(t *testing.T) {
 		})
 }
 
+func TestTheHeadlineBlamesNothingThatIsOverOrBesideThePoint(t *testing.T) {
+	const (
+		halted = threeBrokers + annJoins + "; consumer bob --group cooks; load 2/s --keys 1; " +
+			"wait 10s; rate ann 0/s; wait 2s; "
+		stalled = threeBrokers + annHasTea + "isolate C; load 1/s; wait 5s; "
+	)
+	for _, c := range []struct{ script, want, without string }{
+		{halted + "consumer cat --group cooks; wait 20s", "waits for consumer ann", "hot partition"},
+		{halted + "wait 20s", "lag is growing", "hot partition"},
+		{stalled + "leave ann; reset cooks earliest; heal; " + annJoins + "; wait 20s", "", "reset"},
+		{stalled + "reset cooks earliest; leave ann; heal; " + annJoins + "; wait 20s", "", "reset"},
+		{oneBroker + annHasTea + "freeze ann; wait 50s; reset cooks earliest; thaw ann; wait 20s",
+			"", "next consumer"},
+	} {
+		_, state := finalState(t, c.script)
+		now := state["headlines"]["now"]
+		text := now.Text("lead") + " " + now.Text("rest")
+		if !strings.Contains(text, c.want) || strings.Contains(text, c.without) {
+			t.Errorf("%s: got %q, want %q without %q", c.script, text, c.want, c.without)
+		}
+	}
+}
+
 func TestADroppedMembersLastPollIsNoBacklog(t *testing.T) {
 	for _, protocol := range []string{"classic", "consumer"} {
 		member := " --group cooks max.poll.interval.ms=6s group.protocol=" + protocol

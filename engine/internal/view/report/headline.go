@@ -62,6 +62,8 @@ type episode struct {
 	incident  Headline        // the last dead letter, or what has last happened to a group's offsets
 	abandoned []*model.Record // the buffer of the last producer that was killed
 
+	resetGroup *model.Group // if the incident is a reset of its offsets
+
 	coordinatorGapMs int64 // the longest that a consumer has been without its coordinator
 
 	slowestAckMs int64
@@ -154,6 +156,7 @@ func (h *Headlines) followClients(e event.Event) {
 
 // begin starts an episode, unless writes still wait because of the last one.
 func (h *Headlines) begin(fault string) {
+	h.incident = Headline{} // it is not about those writes, so it ends either way
 	if !isStalled(h.model.OldestWaiting(), h.model.NowMs) {
 		h.episode = episode{fault: fault, lostBefore: h.lost.Count,
 			duplicatedBefore: h.duplicated.Count, failedBefore: h.model.Sends.Failed}

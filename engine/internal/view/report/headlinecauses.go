@@ -104,7 +104,10 @@ func isUndiscovered(g *model.Group, p *model.Partition) bool {
 
 // hotPartition returns the partition that has three quarters of a group's backlog, if it also gets
 // at least twice as many records as any other. Otherwise it returns nil.
-func hotPartition(g *model.Group, now moment) *model.Partition {
+func (h *Headlines) hotPartition(g *model.Group, now moment) *model.Partition {
+	if pace, _ := h.paceOf(g, now); pace.Processed == 0 {
+		return nil // an even load would pile up just the same
+	}
 	all := g.Started()
 	total := g.Backlog(all...)
 	i := slices.IndexFunc(all, func(p *model.Partition) bool { return 4*g.Backlog(p) >= 3*total })
@@ -126,7 +129,7 @@ func hotPartition(g *model.Group, now moment) *model.Partition {
 
 // hotShare returns a clause about a group's hot partition, or "" if it has none.
 func (h *Headlines) hotShare(g *model.Group, now moment) string {
-	hot := hotPartition(g, now)
+	hot := h.hotPartition(g, now)
 	if hot == nil {
 		return ""
 	}

@@ -156,8 +156,9 @@ func (h *Headlines) risingLag(now moment) (none Headline) {
 		if !h.isFallingBehind(g, now) {
 			continue
 		}
-		why := cmp.Or(h.whyUnread(g), h.hotMember(g, now))
-		if pace, isSettled := h.paceOf(g, now); why == "" && isSettled && pace.Arrived > pace.Processed {
+		pace, isSettled := h.paceOf(g, now)
+		why := cmp.Or(h.whyUnread(g), h.whyHalted(g, pace), h.hotMember(g, now))
+		if why == "" && isSettled && pace.Arrived > pace.Processed {
 			why = h.rates(g, pace) + cmp.Or(h.hotShare(g, now), h.idleMember(g))
 		}
 		if why != "" { // or else the cause has just gone, which the trend takes a moment to show
@@ -192,6 +193,15 @@ func (h *Headlines) whyUnread(g *model.Group) string {
 		}
 	}
 	return ""
+}
+
+// whyHalted names the member that holds up the rebalance of a group which processes nothing. It
+// returns "" for any other group.
+func (h *Headlines) whyHalted(g *model.Group, pace model.Pace) string {
+	if pace.Processed > 0 {
+		return ""
+	}
+	return h.awaitedMember(g, nil)
 }
 
 // awaitedMember names a member that holds up a group's rebalance, or that has gone silent while it
@@ -248,7 +258,7 @@ func (h *Headlines) hotMember(g *model.Group, now moment) string {
 	if !slices.ContainsFunc(g.Consumers, hasTime) {
 		return ""
 	}
-	hot := hotPartition(g, now)
+	hot := h.hotPartition(g, now)
 	if hot != nil && readerOf(g, hot) != nil {
 		return h.say("consumer {0} falls behind, and no other member may help{1}",
 			"consumer {0} ทำไม่ทัน และ member อื่นช่วยอ่านไม่ได้{1}",

@@ -44,12 +44,16 @@ func (h *Headlines) followIncidents(e event.Event) {
 	case event.CoordinatorLoaded:
 		h.noteLostCommits(e.Broker)
 	case event.Positioned:
+		if h.model.Run(what.Consumer).Group == h.resetGroup {
+			h.incident = Headline{} // the next consumer has come
+		}
 		h.noteFreshStart(h.model.Partition(e.Partition), what)
 	}
 }
 
 func (h *Headlines) setIncident(lead, rest string) {
 	h.incident = Headline{lead, rest}
+	h.resetGroup = nil
 	h.lastHarmMs = h.model.NowMs
 }
 
@@ -117,8 +121,9 @@ func (h *Headlines) noteReset(e event.OffsetsReset) {
 	}
 	h.setIncident(say("The offsets of group {0} were reset:", "reset offset ของ group {0} แล้ว:"),
 		say("its next consumer starts from them.", "consumer ตัวถัดไปจะเริ่มอ่านจากตรงนั้น"))
+	h.resetGroup = h.model.Group(e.Group)
 	for _, name := range e.Partitions {
-		if h.model.Group(e.Group).SkippedByLeap(h.model.Partition(name)) != nil {
+		if h.resetGroup.SkippedByLeap(h.model.Partition(name)) != nil {
 			h.whySkipped = say("a reset moved the offsets of group {0} past unprocessed records.",
 				"การ reset เลื่อน offset ของ group {0} ข้าม record ที่ยังไม่ได้ประมวลผล")
 		}
