@@ -21,6 +21,18 @@ func TestExpectationsFollowARecordToItsGroup(t *testing.T) {
 			wait 10s
 			expect --group keeps handled=a,bad,b max-latency=3s..4s
 			expect --group drops handled=a,b max-latency=10s`,
+		"a dead letter is neither handled nor skipped while the brokers refuse it": `
+			config replicas=3
+			topic orders-dlt min.insync.replicas=3
+			stop C
+			consumer c --group g --fail-on bad --on-error dead-letter
+			send tea bad
+			wait 20s
+			expect --topic orders-dlt log=
+			expect --group g handled=tea skipped=
+			restart C
+			wait 20s
+			expect --group g handled=tea,bad skipped= max-latency=20s..30s`,
 		"nobody waits for a record that compaction has removed": `
 			config cleanup.policy=compact segment.ms=1s
 			send k=a k=b

@@ -42,7 +42,6 @@ type Run struct {
 	stuck      map[*Partition]Read
 	rewound    map[*Partition][]Read // polled, and given up to retry the first of them
 	dropped    []Read                // at its end, and not skipped so far
-	deadLetter Read                  // whose copy is on its way to the dead-letter topic
 	subscribed []*Partition
 	memberID   string // the last that the coordinator has given it
 	waits      bool   // for the response to a JoinGroup or a SyncGroup

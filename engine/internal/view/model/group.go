@@ -41,6 +41,8 @@ type Group struct {
 	histories map[*Record]History
 	finished  map[*Partition]int // it has processed the first so many of Partition.written
 	starts    map[*Topic][]int64 // by partition: see begin
+
+	forwarding map[*Run]Read // the records whose copies are on their way to a dead-letter topic
 }
 
 // Listing is a member's entry at the coordinator.
@@ -65,6 +67,7 @@ func newGroup(name string) *Group {
 		progress:        map[*Partition]progress{},
 		work:            map[*Partition]int64{},
 		finished:        map[*Partition]int{},
+		forwarding:      map[*Run]Read{},
 		starts:          map[*Topic][]int64{},
 	}
 }

@@ -1,7 +1,7 @@
 package model
 
 // What a group has achieved, from the senders' point of view. A record is handled once the group
-// has processed it, or has sent it to a dead-letter topic.
+// has processed it, or has stored it in a dead-letter topic.
 
 // topicKey identifies the records whose order matters to each other.
 type topicKey struct {
@@ -9,7 +9,7 @@ type topicKey struct {
 	key   string
 }
 
-// HasHandled reports whether the group has processed a record, or sent it to a dead-letter topic.
+// HasHandled reports whether the group has processed a record, or stored it in a dead-letter topic.
 func (g *Group) HasHandled(r *Record) bool { return g.histories[r].isHandled() }
 
 func (h History) isHandled() bool { return h.Times > 0 || h.IsDeadLettered }

@@ -41,34 +41,32 @@ func (m *Model) processingFailed(p *Partition, e event.ProcessingFailed) {
 	c.Polled = c.Polled[1:]
 	g := c.Group
 	g.reachByWork(c.Run, p, e.Offset+1)
-	history := g.histories[failed.Record]
-	if e.Policy == event.DeadLetterOnError && !history.IsDeadLettered {
-		if !history.isHandled() {
-			history.handledMs = m.NowMs
-		}
-		history.IsDeadLettered = true
-		g.histories[failed.Record] = history
-		m.DeadLettered++
-		c.deadLetter = failed
+	if e.Policy == event.DeadLetterOnError {
+		g.forwarding[c.Run] = failed
 	}
 }
 
-// settleDeadLetter follows the end of a consumer's send to its dead-letter topic. If no broker has
-// written that copy, the group has not dealt with the original after all.
+// settleDeadLetter follows the end of a consumer's send to its dead-letter topic. The group has
+// handled the original only if a broker has written that copy.
 func (m *Model) settleDeadLetter(run *Run, sent *Record) {
-	original := run.deadLetter
-	run.deadLetter = Read{}
-	if original.Record == nil || sent.Fate() != NotWritten {
+	g := run.Group
+	original, ok := g.forwarding[run]
+	delete(g.forwarding, run)
+	history := g.histories[original.Record]
+	if !ok || history.IsDeadLettered {
 		return
 	}
-	g := run.Group
-	history := g.histories[original.Record]
-	history.IsDeadLettered = false
-	g.histories[original.Record] = history
-	g.reach(original.Record.Partition, original.Offset)
-	g.finished[original.Record.Partition] = 0
-	m.DeadLettered--
 	m.skipped.isCurrent = false
+	if sent.Fate() == NotWritten {
+		g.reach(original.Record.Partition, original.Offset)
+		return
+	}
+	if !history.isHandled() {
+		history.handledMs = m.NowMs
+	}
+	history.IsDeadLettered = true
+	g.histories[original.Record] = history
+	m.DeadLettered++
 }
 
 // releasePolled moves the records of a partition from Polled to Released.

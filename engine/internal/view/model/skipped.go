@@ -82,13 +82,16 @@ func (g *Group) skippedFrom(p *Partition, first int64) (skipped []*Record) {
 	return skipped
 }
 
-// held returns the records that the group's consumers have polled, and not processed yet.
+// held returns the records that the group's consumers have polled, and not handled yet.
 func (g *Group) held() map[*Record]bool {
 	held := map[*Record]bool{}
 	for _, c := range g.Consumers {
 		for _, read := range c.Polled {
 			held[read.Record] = true
 		}
+	}
+	for _, read := range g.forwarding {
+		held[read.Record] = true
 	}
 	return held
 }
