@@ -106,6 +106,10 @@ type (
 	}
 )
 
+// FollowerFetched is the Event's replica getting a response from its leader, even an empty one. An
+// idle cluster has these too, so they are reported only on request, and only the metrics read them.
+type FollowerFetched struct{}
+
 // State is how far a request has come.
 type State int
 

@@ -127,6 +127,7 @@ func (f *follower) receive(res replica.Response) error {
 	if !f.checkConnection() {
 		return nil
 	}
+	f.replica.CountFetch()
 	if f.sent.ID == 0 && !f.isNews(res) {
 		return f.send()
 	}

@@ -38,6 +38,28 @@ func TestMetricsShowAnOutageAndItsEnd(t *testing.T) {
 	}
 }
 
+func TestASlowFollowerFetchesLessOftenThanAnIdleOne(t *testing.T) {
+	script := []string{"config mode=kafka replicas=3", "load 3/s", "slow B 4s", "wait 20s"}
+	_, history := evidenceOf(storyOf(t, playWithEvidence(script)))
+	seconds := int64(len(history["follower-fetches/A"]) - 1)
+	leader := history.sum("follower-fetches/A")
+	slow := history.sum("follower-fetches/B")
+	healthy := history.sum("follower-fetches/C")
+	if leader != 0 || slow == 0 || slow > seconds/4 || healthy < 2*seconds-1 {
+		t.Errorf("in %d s, A, B and C fetch %d, %d and %d times", seconds, leader, slow, healthy)
+	}
+}
+
+func TestIdleFetchesDoNotFillAStory(t *testing.T) {
+	entriesAfter := func(wait string) int {
+		s := playWithEvidence([]string{"config mode=kafka replicas=2 network.latency.ms=80", wait})
+		return s.story.Count()
+	}
+	if short, long := entriesAfter("wait 2m"), entriesAfter("wait 20m"); long > short {
+		t.Errorf("the story grows from %d to %d entries", short, long)
+	}
+}
+
 func TestEachJoinAndLeaveIsOneRebalanceInEitherProtocol(t *testing.T) {
 	for _, protocol := range []string{"classic", "consumer"} {
 		member := " --group g group.protocol=" + protocol

@@ -125,6 +125,7 @@ func New(o Options) *Session {
 		s.story = story.New(words, o.MaxBytes)
 		s.story.HasEvidence = o.Evidence
 		s.story.ForOperator = o.ForOperator
+		s.config.CountsFetches = o.Evidence || o.ForOperator
 	}
 	return s
 }
@@ -275,6 +276,10 @@ func (s *Session) start() error {
 
 // observe applies an event of the cluster to the model, and passes it to the views.
 func (s *Session) observe(e event.Event) {
+	if _, ok := e.What.(event.FollowerFetched); ok { // no limit may depend on who is watching
+		s.story.CountFetch(e)
+		return
+	}
 	s.events++
 	if runtime.GOARCH == "wasm" && !s.options.CallerYields && s.events%yieldEvery == 0 {
 		runtime.Gosched()

@@ -46,6 +46,8 @@ type Config struct {
 	Trace   trace.Sink
 	Observe func(event.Event)
 
+	CountsFetches bool // Observe also gets event.FollowerFetched
+
 	// For the demos and experiments, which have one broker.
 	Demo        broker.Demo
 	Disk        *crashfs.FS // nil is an empty disk

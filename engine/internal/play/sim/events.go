@@ -22,6 +22,13 @@ func (n *Node) Emit(what any) { n.cluster.emit(n, nil, what) }
 // Emit reports an event of the replica.
 func (r *Replica) Emit(what any) { r.cluster.emit(r.Node, r.Partition, what) }
 
+// CountFetch reports that a follower has got a response, if the observer has asked for that.
+func (r *Replica) CountFetch() {
+	if r.cluster.cfg.CountsFetches {
+		r.cluster.publish(r.Node, r.Partition, event.FollowerFetched{}, nil)
+	}
+}
+
 // emit reports an event with the state of the logs that have changed. No log may be locked.
 func (c *Cluster) emit(n *Node, p *meta.Partition, what any) {
 	if c.isHidden(p) {

@@ -29,6 +29,7 @@ var charts = []chart{
 	{name: "repeated", kind: "total", least: 5},
 	{name: "partition-in", kind: "rate", least: 2, windowMs: 2 * smoothingMs, isSplit: true},
 	{name: "follower-lag", kind: "level", least: 10, isSplit: true},
+	{name: "follower-fetches", kind: "rate", least: 5, windowMs: 2 * smoothingMs, isSplit: true},
 	{name: "missing", kind: "total", least: 5},
 	{name: "out-of-order", kind: "total", least: 5},
 }

@@ -25,12 +25,14 @@ type Metric struct {
 type Metrics struct {
 	model      *model.Model
 	rebalances map[string]int64 // by group
+	activeMs   int64            // when the cluster last did more than idle
 
 	// These cover the current second.
 	acknowledged int64
 	slowestAckMs int64
 	processed    map[string]int64 // by group
 	appended     map[string]int64 // by partition
+	fetches      map[string]int64 // by follower
 
 	values []Metric // reused to avoid an allocation
 }
@@ -42,12 +44,19 @@ func NewMetrics(m *model.Model) *Metrics {
 		rebalances: map[string]int64{},
 		processed:  map[string]int64{},
 		appended:   map[string]int64{},
+		fetches:    map[string]int64{},
+		activeMs:   m.NowMs,
 	}
 }
 
 // Observe counts an event in the current second.
 func (s *Metrics) Observe(e event.Event) {
 	switch what := e.What.(type) {
+	case event.Paused:
+		return
+	case event.FollowerFetched:
+		s.fetches[e.Broker]++
+		return
 	case event.Completed:
 		if what.Exception.Name == "" {
 			oldest := s.model.Record(what.Records[0])
@@ -69,7 +78,12 @@ func (s *Metrics) Observe(e event.Event) {
 			s.appended[e.Partition] += int64(len(newest.Records))
 		}
 	}
+	s.activeMs = e.TimeMs
 }
+
+// CountsFetchesAt is false once the cluster has been idle for a minute. Read then leaves out the
+// followers' fetches, whose samples would fill the story of a wait that lasts for days.
+func (s *Metrics) CountsFetchesAt(nowMs int64) bool { return nowMs-s.activeMs <= 60_000 }
 
 // EndSecond starts to count the next second.
 func (s *Metrics) EndSecond() {
@@ -77,6 +91,7 @@ func (s *Metrics) EndSecond() {
 	s.slowestAckMs = 0
 	clear(s.processed)
 	clear(s.appended)
+	clear(s.fetches)
 }
 
 // Read returns all values at the end of the current second. The next call overwrites the result.
@@ -84,7 +99,7 @@ func (s *Metrics) Read(nowMs int64) []Metric {
 	s.values = s.values[:0]
 	s.readGroups()
 	s.readSends(nowMs)
-	s.readReplicas()
+	s.readReplicas(nowMs)
 	return s.values
 }
 
@@ -129,7 +144,7 @@ func (s *Metrics) readSends(nowMs int64) {
 	}
 }
 
-func (s *Metrics) readReplicas() {
+func (s *Metrics) readReplicas(nowMs int64) {
 	var underReplicated int64
 	for _, p := range s.model.Partitions {
 		if p.ISR.Len() < len(p.Replicas) {
@@ -147,5 +162,9 @@ func (s *Metrics) readReplicas() {
 			lag += max(log.Partition.Leader.End-log.End, 0)
 		}
 		s.add("follower-lag", b.Name, lag)
+		if s.CountsFetchesAt(nowMs) {
+			// Source: RequestsPerSec of FetcherStats, in AbstractFetcherThread, 4.1.0.
+			s.add("follower-fetches", b.Name, s.fetches[b.Name])
+		}
 	}
 }

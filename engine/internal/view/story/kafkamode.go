@@ -46,7 +46,7 @@ var goneWithoutAck = narration.Message{
 	"{0} ยังไม่ได้ ack และไม่อยู่ใน log แล้ว เพราะ{1}",
 }
 
-func newKafkaMode(c *common, hasEvidence bool) *kafkaMode {
+func newKafkaMode(c *common, evidence *evidenceRows) *kafkaMode {
 	reporter := report.New(c.model, c.words.Language)
 	d := newDispatcher(c)
 	traffic := newTrafficNarrator(c, reporter)
@@ -69,11 +69,9 @@ func newKafkaMode(c *common, hasEvidence bool) *kafkaMode {
 		senders:    newSenderRows(c, reporter),
 		polls:      newPollRows(c),
 		cluster:    newClusterRows(c),
+		evidence:   evidence,
 		reporter:   reporter,
 		draft:      traffic.draft,
-	}
-	if hasEvidence {
-		m.evidence = newEvidenceRows(c)
 	}
 
 	c.partitions.roleFields = func(l *log) []any {

@@ -22,13 +22,13 @@ type operatorMode struct {
 	evidence *evidenceRows
 }
 
-func newOperatorMode(c *common) *operatorMode {
+func newOperatorMode(c *common, evidence *evidenceRows) *operatorMode {
 	return &operatorMode{
 		model:    c.model,
 		timeline: c.timeline,
 		tables:   c.tables,
 		actors:   c.actors,
-		evidence: newEvidenceRows(c),
+		evidence: evidence,
 	}
 }
 

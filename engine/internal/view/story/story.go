@@ -38,6 +38,7 @@ type Story struct {
 
 	// HasEvidence adds the tables of package evidence in Kafka mode. Set it before Begin.
 	HasEvidence bool
+	evidence    *evidenceRows // the mode's; may be nil
 
 	// isFollowing is decided once for each event, so that an event that reaches the size limit
 	// is still finished.
@@ -77,11 +78,14 @@ func (s *Story) Begin(m *model.Model) {
 		s.cluster.logs.settle()
 	}
 	s.cluster = newCommon(s.output, m)
+	if s.ForOperator || s.HasEvidence && m.Settings.KafkaMode {
+		s.evidence = newEvidenceRows(s.cluster)
+	}
 	switch {
 	case s.ForOperator:
-		s.mode = newOperatorMode(s.cluster)
+		s.mode = newOperatorMode(s.cluster, s.evidence)
 	case m.Settings.KafkaMode:
-		s.mode = newKafkaMode(s.cluster, s.HasEvidence)
+		s.mode = newKafkaMode(s.cluster, s.evidence)
 	default:
 		s.mode = newStepMode(s.cluster)
 	}
@@ -113,6 +117,14 @@ func (s *Story) LogObserver() model.LogObserver {
 func (s *Story) After(e event.Event) {
 	if s != nil && s.isFollowing {
 		s.mode.after(e)
+	}
+}
+
+// CountFetch takes an event.FollowerFetched, in place of Before and After.
+func (s *Story) CountFetch(e event.Event) {
+	if s.hasRoom() && s.evidence != nil && s.evidence.metrics.CountsFetchesAt(e.TimeMs) {
+		s.mode.before(e)
+		s.evidence.metrics.Observe(e)
 	}
 }
 
