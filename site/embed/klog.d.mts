@@ -1133,6 +1133,8 @@ export interface StoryTables {
     /** Kafka's name of an error code or an exception, which `text` does not repeat. */
     error: string | null;
     text: string;
+    /** True if the application writes the line, and not Kafka's client library. */
+    application?: boolean;
   };
   /** Evidence: a row of `kafka-consumer-groups --describe`. The tool prints null as "-". */
   groupOffsets: {

@@ -62,6 +62,7 @@ type (
 	CoordinatorMissing struct {
 		Consumer Consumer
 		Broker   string    // that was named, and cannot be reached; or ""
+		Why      Break     // it cannot be reached
 		Err      kerr.Code // of FindCoordinator, if no broker was named
 	}
 

@@ -38,6 +38,7 @@ type Group struct {
 // Share is a member's entry in a group, with its part of the assignment.
 type Share struct {
 	ID         string // sorts as the member's name does
+	ClientID   string // set only in a Group's Members
 	Member     Consumer
 	Partitions []string
 	Reconciliation
@@ -180,6 +181,8 @@ type (
 		Offsets    []int64
 		LogOffset  int64 // of the first record in the coordinator's log
 		Err        kerr.Code
+
+		BeforeRebalance bool // it is the auto-commit for which a join or a reconciliation waits
 	}
 )
 

@@ -79,6 +79,9 @@ type (
 		Requests int // that were in flight, and fail
 	}
 
+	// StillDisconnected reports that a later attempt to connect has failed in another way.
+	StillDisconnected struct{ Disconnected }
+
 	// Metadata is the Body of a client asking who leads. It is reported only if it is dropped, or if
 	// LeaderLearned follows.
 	Metadata struct{ Topics []string }

@@ -201,7 +201,7 @@ func (k *brokerLink) lose(e event.CoordinatorLost) {
 		e.Broker = old.broker.Name
 		k.loop.cluster.Emit(nil, e)
 	} else {
-		k.retryLookup(event.CoordinatorMissing{Broker: old.broker.Name})
+		k.retryLookup(event.CoordinatorMissing{Broker: old.broker.Name, Why: e.Why})
 	}
 	k.coordinator = nil
 	k.isFound = false

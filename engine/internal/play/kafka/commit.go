@@ -78,7 +78,9 @@ func (l *Loop) attemptCommit(timeoutMs int64) (sent bool) {
 		return false
 	}
 	commit.isAttempted = true
-	return l.commitAll(func(outcome kerr.Code) {
+	attempt := l.newCommit()
+	attempt.Event.BeforeRebalance = l.AutoCommit
+	return l.membership.commit(attempt, func(outcome kerr.Code) {
 		commit.hasOutcome = true
 		commit.outcome = outcome
 	})

@@ -25,6 +25,7 @@ type peer struct {
 	failures    int   // the disconnections since it last connected
 	failedDials int   // those of the failures that were attempts to connect
 	lastTriedMs int64 // when it last failed or was asked for metadata, or -1
+	lastBreak   event.Break
 }
 
 // inFlightRequest is a request whose response has not arrived.
@@ -108,20 +109,20 @@ func (p *peer) handleTimeout() error {
 }
 
 // disconnect closes a connection that has failed, starts the back-off, and fails the requests in
-// flight, oldest first. Only the first failure in a row leaves an event.
+// flight, oldest first. A failure that is the same as the one before it leaves no event.
 func (p *peer) disconnect(why event.Break) {
 	n := p.network
 	failed := p.inFlight
-	if p.onDisconnect != nil {
+	e := event.Disconnected{Client: n.client, Broker: p.broker.Name, Why: why, Requests: len(failed)}
+	switch {
+	case p.onDisconnect != nil:
 		p.onDisconnect(why)
-	} else if p.failures == 0 {
-		n.cluster.Emit(nil, event.Disconnected{
-			Client:   n.client,
-			Broker:   p.broker.Name,
-			Why:      why,
-			Requests: len(failed),
-		})
+	case p.failures == 0:
+		n.cluster.Emit(nil, e)
+	case why != p.lastBreak:
+		n.cluster.Emit(nil, event.StillDisconnected{Disconnected: e})
 	}
+	p.lastBreak = why
 	if !p.isConnected {
 		p.failedDials++
 	}

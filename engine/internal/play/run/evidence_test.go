@@ -1,6 +1,7 @@
 package run
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -57,6 +58,18 @@ func TestIdleFetchesDoNotFillAStory(t *testing.T) {
 	}
 	if short, long := entriesAfter("wait 2m"), entriesAfter("wait 20m"); long > short {
 		t.Errorf("the story grows from %d to %d entries", short, long)
+	}
+}
+
+func TestALogLineSaysWhetherTheApplicationWroteIt(t *testing.T) {
+	script := []string{"config mode=kafka auto.offset.reset=earliest", "send tea bad",
+		"consumer ann --group g --fail-on bad"}
+	own := regexp.MustCompile("^(Metadata|Sent|Processed|Committed|Could not process)")
+	state, _ := evidenceOf(storyOf(t, playWithEvidence(script)))
+	for _, line := range state["logLines"] {
+		if line["application"] != own.MatchString(line.Text("text")) {
+			t.Errorf("wrong origin: %v", line)
+		}
 	}
 }
 

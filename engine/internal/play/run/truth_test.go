@@ -178,7 +178,7 @@ func (d *differences) ofGroup(s *Session, name string, g *model.Group) {
 	}
 	for _, l := range g.Members() {
 		got.Members = append(got.Members, event.Share{ID: l.ID, Member: l.Member.Consumer,
-			Partitions: l.Partitions, Reconciliation: l.Reconciliation})
+			ClientID: l.ClientID, Partitions: l.Partitions, Reconciliation: l.Reconciliation})
 	}
 	got.UsesConsumerProtocol = g.UsesConsumerProtocol
 	got.Protocol = want.Protocol

@@ -41,6 +41,7 @@ func (m *memberIDs) share(id string) event.Share {
 func (c *Cluster) Shares(members []group.Member) (all []event.Share) {
 	for _, m := range members {
 		share := c.members.share(m.ID)
+		share.ClientID = m.ClientID
 		share.Partitions = PartitionNames(c.PartitionsIn(m.Assignment))
 		if m.Consumer != nil {
 			share.Partitions = PartitionNames(c.PartitionsOf(m.Consumer.Assigned))

@@ -35,9 +35,6 @@ var (
 		"Consumer started, with all partitions of {1}. {2}",
 		"consumer เริ่มทำงาน โดยอ่านทุก partition ของ {1} · {2}"}
 	consumerClosed = message{"Closed the consumer.", "ปิด consumer เรียบร้อย"}
-	commitBlocked  = message{
-		"commitSync() has not returned after 1 s.",
-		"commitSync() ยังไม่ return หลังรอมา 1 s"}
 )
 
 func (l *Logs) observeConsumer(e event.Event) {
@@ -58,10 +55,6 @@ func (l *Logs) observeConsumer(e event.Event) {
 		l.consumers[what.Consumer.Name].processingFailed(e.Partition, what)
 	case event.Committed:
 		l.consumers[what.Consumer.Name].committed(what)
-	case event.CommitBlocked:
-		if what.IsBlocked {
-			l.consumers[what.Consumer.Name].fold(lineKind{level: Warn, template: commitBlocked})
-		}
 	case event.ConsumerThrew:
 		l.consumers[what.Consumer.Name].threw(e.Partition, what)
 	case event.MemberEvent:
@@ -177,7 +170,7 @@ var (
 )
 
 func (c *consumerLog) threw(partition string, e event.ConsumerThrew) {
-	kind := lineKind{level: Error, errorName: e.Exception, template: fatalError}
+	kind := lineKind{level: Error, errorName: e.Exception, template: fatalError, isApplication: true}
 	switch e.Exception {
 	case event.CommitFailedException:
 		kind.template = notAMember

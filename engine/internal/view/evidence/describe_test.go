@@ -108,3 +108,17 @@ func TestALongNameWidensItsColumn(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAClassicStaticMemberInheritsItsClientID(t *testing.T) {
+	replace := func(protocol string) string {
+		member := " --group g --instance i group.protocol=" + protocol + "; wait 5s"
+		return kafka + "; consumer ann" + member + "; leave ann; consumer bob" + member
+	}
+	for script, want := range map[string]string{
+		replace("classic"):                           "/10.0.0.1 ann",
+		replace("classic") + "; restart coordinator": "/10.0.0.1 ann",
+		replace("consumer"):                          "/10.0.0.2 bob",
+	} {
+		outputCase{script: script + "; describe groups", want: []string{want}}.check(t)
+	}
+}

@@ -11,6 +11,7 @@ func (l Line) Fields() jsonenc.Object {
 		"level", string(l.Level),
 		"error", orNull(l.Error),
 		"text", l.Text,
+		"application", l.IsApplication,
 	}
 }
 

@@ -126,7 +126,7 @@ func offsetsOf(m *model.Model, g *model.Group) (rows []GroupOffset) {
 		for _, listed := range g.Listed {
 			if slices.Contains(listed.Partitions, p.Name) {
 				row.ConsumerID = memberID(listed)
-				row.ClientID = listed.Member.Name
+				row.ClientID = listed.ClientID
 				row.Host = hostOf(m, row.ClientID)
 			}
 		}

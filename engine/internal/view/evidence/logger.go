@@ -33,6 +33,8 @@ type lineKind struct {
 	errorName string
 	template  message
 	subject   string // such as a broker or a partition
+
+	isApplication bool
 }
 
 // repeat has the occurrences of a lineKind that have not been written yet.
@@ -51,20 +53,29 @@ func (c *logger) say(template message, args ...any) string {
 	return c.logs.words.Format(template, args...)
 }
 
-func (c *logger) write(level Level, errorName, text string) {
+func (c *logger) write(kind lineKind, text string) {
 	if c.isSilent {
 		return
 	}
 	c.logs.write(Line{
-		Client: c.client,
-		TimeMs: c.logs.nowMs,
-		Level:  level,
-		Error:  errorName,
-		Text:   text,
+		Client:        c.client,
+		TimeMs:        c.logs.nowMs,
+		Level:         kind.level,
+		Error:         kind.errorName,
+		Text:          text,
+		IsApplication: kind.isApplication,
 	})
 }
 
-func (c *logger) info(template message, args ...any) { c.write(Info, "", c.say(template, args...)) }
+// info writes a line of the client library.
+func (c *logger) info(template message, args ...any) {
+	c.write(lineKind{level: Info}, c.say(template, args...))
+}
+
+// applicationInfo writes a line that Java's clients leave to the application.
+func (c *logger) applicationInfo(template message, args ...any) {
+	c.writeSummary([]string{c.say(template, args...)})
+}
 
 // fold writes a line, unless it has just occurred. Then the next flush writes how often it has.
 func (c *logger) fold(kind lineKind, args ...any) {
@@ -73,7 +84,7 @@ func (c *logger) fold(kind lineKind, args ...any) {
 	}
 	r, isNew := c.recur(kind)
 	if isNew {
-		c.write(kind.level, kind.errorName, c.say(kind.template, args...))
+		c.write(kind, c.say(kind.template, args...))
 		return
 	}
 	r.args = args
@@ -130,7 +141,7 @@ func (c *logger) writeRepeat(r *repeat) {
 	} else {
 		text = c.say(r.template, r.args...) + c.say(repeated, r.count, duration(c.logs.nowMs-r.lastMs))
 	}
-	c.write(r.level, r.errorName, text)
+	c.write(r.lineKind, text)
 	r.count = 0
 	r.partitions = nil
 }
@@ -149,7 +160,7 @@ func (c *logger) endPeriod() {
 }
 
 // flush writes all that the client has been counting. It also runs before a turning point, such as
-// a new leader, so that no summary mixes what came before with what comes after.
+// a rebalance, so that no summary mixes what came before with what comes after.
 func (c *logger) flush() {
 	if c.isSilent {
 		return

@@ -23,6 +23,8 @@ type Line struct {
 	Level  Level
 	Error  string // Kafka's name of an error code or an exception, or ""
 	Text   string // it does not repeat Error
+
+	IsApplication bool // the application writes it, and not the client library
 }
 
 // periodMs is how often a client sums up its routine work and its repeated lines.
@@ -101,6 +103,8 @@ func (l *Logs) Observe(e event.Event) {
 		l.loggerOf(what.Client).leaderLearned(l.model.Partition(e.Partition), what)
 	case event.Disconnected:
 		l.loggerOf(what.Client).disconnected(what)
+	case event.StillDisconnected:
+		l.loggerOf(what.Client).disconnected(what.Disconnected)
 	default:
 		l.observeProducer(e)
 		l.observeConsumer(e)

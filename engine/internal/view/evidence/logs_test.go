@@ -49,7 +49,13 @@ func (c outputCase) check(t *testing.T) {
 const (
 	kafka  = "config mode=kafka auto.offset.reset=earliest"
 	hosted = kafka + " replicas=3 offsets.topic.replication.factor=1"
+
+	protocolAnn = "; consumer ann --group g group.protocol=consumer"
 )
+
+func failCommits(code string) string {
+	return "; send tea; fault OffsetCommit,error=" + code + "; wait 10s; logs ann"
+}
 
 var logCases = []outputCase{
 	{
@@ -88,11 +94,66 @@ var logCases = []outputCase{
 		want: []string{"offset, 0. 65.0", "UNKNOWN_MEMBER_ID"},
 	},
 	{
-		name: "a commit whose response is lost has failed for the consumer",
+		name: "a commit whose response is lost is not logged",
 		script: kafka + `; consumer ann --group g; send tea; fault OffsetCommit,drop-response
 			; wait 20s; logs ann`,
-		want:    []string{"WARN NETWORK_EXCEPTION: An auto-commit failed"},
-		without: []string{"Committed"},
+		want:    []string{"Processed 1 record"},
+		without: []string{"Committed", "WARN"},
+	},
+	{
+		name: "an auto-commit that was never sent has no error code",
+		script: kafka + `; send a b c; consumer ann --group g --rate 1/s max.poll.interval.ms=2000
+			; wait 9s; logs ann`,
+		want:    []string{"WARN CommitFailedException: An auto-commit", "ERROR CommitFailedException"},
+		without: []string{"UNKNOWN_MEMBER_ID"},
+	},
+	{
+		name:    "a classic member warns of a retriable error, and not of the auto-commit",
+		script:  kafka + "; consumer ann --group g" + failCommits("NOT_COORDINATOR"),
+		want:    []string{"WARN NOT_COORDINATOR: A commit request"},
+		without: []string{"auto-commit", "ERROR"},
+	},
+	{
+		name:   "a classic member logs any other error of a commit as an error",
+		script: kafka + "; consumer ann --group g" + failCommits("ILLEGAL_GENERATION"),
+		want:   []string{"ERROR ILLEGAL_GENERATION", "WARN CommitFailedException"},
+	},
+	{
+		name:   "the consumer protocol logs a stale commit as an error",
+		script: kafka + protocolAnn + failCommits("STALE_MEMBER_EPOCH"),
+		want:   []string{"ERROR STALE_MEMBER_EPOCH", "WARN StaleMemberEpochException"},
+	},
+	{
+		name:    "the consumer protocol is silent while commitSync retries",
+		script:  hosted + protocolAnn + " --commit after" + failCommits("NOT_COORDINATOR"),
+		want:    []string{"INFO NOT_COORDINATOR"},
+		without: []string{"WARN", "ERROR"},
+	},
+	{
+		name: "a join that cannot succeed is an error",
+		script: kafka + `; fault JoinGroup,error=INCONSISTENT_GROUP_PROTOCOL; consumer ann --group g
+			; wait 1s; logs ann`,
+		want: []string{"ERROR INCONSISTENT_GROUP_PROTOCOL: A JoinGroup"},
+	},
+	{
+		name:    "a producer warns that its dead leader refuses connections",
+		script:  kafka + " replicas=3; load 1/s; wait 2s; kill A; wait 18s; logs app",
+		want:    []string{"INFO The connection to broker A", "WARN Could not connect to broker A"},
+		without: []string{"broker B"},
+	},
+	{
+		name: "a silent machine causes no warning",
+		script: hosted + ` broker.session.timeout.ms=60000; wait 1s; crash C; consumer ann --group g
+			; wait 20s; logs ann`,
+		want:    []string{"INFO Could not connect to the coordinator"},
+		without: []string{"WARN"},
+	},
+	{
+		name: "a full buffer shows only in its exception",
+		script: kafka + ` partitions=2; producer till buffer.memory=16384 max.block.ms=1000
+			; fault Produce,delay=5s; send a --partition 0; send b --partition 1; wait 3s; logs till`,
+		want:    []string{"ERROR BufferExhaustedException"},
+		without: []string{"WARN"},
 	},
 	{
 		name:   "the retries of a poison record are folded",
@@ -118,14 +179,15 @@ var logCases = []outputCase{
 		name: "a producer at a zombie sees only successes",
 		script: kafka + ` replicas=3; producer till acks=1; load 1/s; wait 5s; isolate A --controller
 			; wait 25s; logs till`,
-		want:    []string{"offsets 20..29 from A"},
+		want:    []string{"offsets 20..29 within"},
 		without: []string{"WARN", "ERROR", "broker B"},
 	},
 	{
 		name: "a new leader acknowledges the zombie's offsets again",
 		script: kafka + ` replicas=3; producer till acks=1; load 1/s; wait 5s; isolate A --controller
-			; wait 25s; heal; wait 10s; logs till`,
-		want: []string{"20..29 from A", "is now broker B", "offsets 5..", "from B"},
+			; wait 60s; heal; wait 10s; logs till`,
+		want:    []string{"offsets 50..59 within", "offsets 60..6", "70.000s INFO", "offsets 5.."},
+		without: []string{"broker A", "broker B"},
 	},
 	{
 		name: "retries and failures are summed up",
@@ -155,10 +217,10 @@ var logCases = []outputCase{
 		without: []string{"20.000s INFO Keys"},
 	},
 	{
-		name:    "acks=0 names no offset and no broker",
+		name:    "acks=0 names no offset",
 		script:  kafka + "; producer till --acks 0; send tea; wait 10s; logs till",
 		want:    []string{"Settings: acks=0.", "1 record succeeded without an offset"},
-		without: []string{"from A"},
+		without: []string{"Acks:"},
 	},
 	{
 		name:    "a killed producer logs nothing",

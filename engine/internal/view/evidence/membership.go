@@ -111,7 +111,7 @@ func (c *consumerLog) memberChanged(e event.MemberEvent) {
 			template = staticPollTimedOut
 		}
 		c.isJoining = false
-		c.write(Warn, "", c.say(template, duration(c.run.Settings.MaxPollIntervalMs)))
+		c.write(lineKind{level: Warn}, c.say(template, duration(c.run.Settings.MaxPollIntervalMs)))
 	case event.MemberClosed:
 		c.flush()
 		if isStatic {
@@ -191,27 +191,47 @@ func (c *consumerLog) coordinatorLost(e event.CoordinatorLost) {
 
 func (c *consumerLog) coordinatorMissing(e event.CoordinatorMissing) {
 	if e.Broker != "" {
-		c.fold(lineKind{level: Warn, template: coordinatorUnreachable, subject: e.Broker}, e.Broker)
+		kind := lineKind{level: breakLevel(e.Why), template: coordinatorUnreachable, subject: e.Broker}
+		c.fold(kind, e.Broker)
 	} else {
 		c.fold(lineKind{level: Info, errorName: codeName(e.Err), template: coordinatorUnknown})
 	}
 }
 
-// coordinatorAnswered logs the errors that make a join or a heartbeat take another attempt.
+// coordinatorAnswered logs the errors of a join or a heartbeat.
 func (c *consumerLog) coordinatorAnswered(body any) {
-	kind := lineKind{level: Info, template: requestRefused}
 	switch body := body.(type) {
 	case event.JoinGroup:
-		kind.subject = "JoinGroup"
-		kind.errorName = codeName(body.Err)
+		c.refused("JoinGroup", body.Err, !isRoutineInGroup(body.Err))
 	case event.ConsumerHeartbeat:
-		kind.subject = "ConsumerGroupHeartbeat"
-		kind.errorName = codeName(body.Err)
+		c.refused("ConsumerGroupHeartbeat", body.Err, !isRoutineInGroup(body.Err))
 	case event.SyncGroup:
-		kind.subject = "SyncGroup"
-		kind.errorName = codeName(body.Err)
+		c.refused("SyncGroup", body.Err, body.Err == kerr.FencedInstanceID)
+	case event.Heartbeat:
+		if body.Err == kerr.FencedInstanceID { // what follows from any other has its own line
+			c.refused("Heartbeat", body.Err, true)
+		}
 	}
-	if kind.errorName != "" {
-		c.fold(kind, kind.subject)
+}
+
+func (c *consumerLog) refused(api string, code kerr.Code, isError bool) {
+	if code == kerr.None {
+		return
 	}
+	kind := lineKind{level: Info, errorName: codeName(code), template: requestRefused, subject: api}
+	if isError {
+		kind.level = Error
+	}
+	c.fold(kind, api)
+}
+
+// isRoutineInGroup reports whether a member expects an error, and just tries again.
+func isRoutineInGroup(code kerr.Code) bool {
+	const coordinatorLoadInProgress = 14
+	switch code {
+	case coordinatorLoadInProgress, kerr.CoordinatorNotAvailable, kerr.NotCoordinator,
+		kerr.UnknownMemberID, kerr.MemberIDRequired, kerr.RebalanceInProgress, kerr.FencedMemberEpoch:
+		return true
+	}
+	return false
 }

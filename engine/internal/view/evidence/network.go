@@ -24,15 +24,19 @@ var breaks = [...]message{
 		"เชื่อมต่อ broker {0} ไม่ได้: รอจน timeout"},
 }
 
-// Source: NetworkClient.processDisconnection, 4.1.0, for the levels.
-func (c *logger) disconnected(e event.Disconnected) {
-	level := Info
-	if e.Why == event.ConnectRefused {
-		level = Warn
+// Source: NetworkClient.processDisconnection, 4.1.0.
+func breakLevel(why event.Break) Level {
+	if why == event.ConnectRefused {
+		return Warn
 	}
-	c.fold(lineKind{level: level, template: breaks[e.Why], subject: e.Broker}, e.Broker)
+	return Info
 }
 
+func (c *logger) disconnected(e event.Disconnected) {
+	c.fold(lineKind{level: breakLevel(e.Why), template: breaks[e.Why], subject: e.Broker}, e.Broker)
+}
+
+// An application can get these facts from partitionsFor().
 var (
 	firstMetadata = message{
 		"Metadata: {0} has {1:partition}, led by {2}.",
@@ -40,10 +44,6 @@ var (
 	morePartitions = message{
 		"Metadata: {0} now has {1} partitions instead of {3}, led by {2}.",
 		"metadata: {0} เพิ่มจาก {3} เป็น {1} partition โดย leader คือ {2}"}
-	newLeader = message{
-		"Metadata: the leader of {0} is now broker {1} (epoch {2}).",
-		"metadata: leader ของ {0} เปลี่ยนเป็น broker {1} (epoch {2})"}
-	noLeader = message{"Metadata: {0} has no leader.", "metadata: {0} ไม่มี leader"}
 )
 
 func (c *logger) leaderLearned(p *model.Partition, e event.LeaderLearned) {
@@ -55,14 +55,8 @@ func (c *logger) leaderLearned(p *model.Partition, e event.LeaderLearned) {
 		if e.First {
 			c.addPartition(p.Topic, leader)
 		}
-	case known[p.Index] != leader:
+	default: // Java logs a new leader only at DEBUG
 		known[p.Index] = leader
-		c.flush()
-		if e.Leader == "" {
-			c.info(noLeader, p.Name)
-		} else {
-			c.info(newLeader, p.Name, leader, int(e.Epoch))
-		}
 	}
 }
 
@@ -77,9 +71,9 @@ func (c *logger) addPartition(t *model.Topic, leader string) {
 		leaders := c.leaders[t]
 		if countBefore > 0 {
 			c.flush()
-			c.info(morePartitions, t.Name, len(leaders), list(leaders), countBefore)
+			c.applicationInfo(morePartitions, t.Name, len(leaders), list(leaders), countBefore)
 		} else if c.client.Role == event.ProducerRole {
-			c.info(firstMetadata, t.Name, len(leaders), list(leaders))
+			c.applicationInfo(firstMetadata, t.Name, len(leaders), list(leaders))
 		}
 	}
 }

@@ -61,5 +61,5 @@ func (c *logger) rangeText(r offsetRange) string {
 var summarySeparator = message{" ", " · "}
 
 func (c *logger) writeSummary(parts []string) {
-	c.write(Info, "", strings.Join(parts, c.say(summarySeparator)))
+	c.write(lineKind{level: Info, isApplication: true}, strings.Join(parts, c.say(summarySeparator)))
 }

@@ -22,9 +22,6 @@ var (
 	idempotenceOff = message{
 		"Idempotence is off, because of the setting {0}.",
 		"ปิด idempotence เพราะค่า {0} ที่ตั้งไว้"}
-	sendBlocked = message{
-		"send() is waiting for room in buffer.memory.",
-		"send() กำลังรอที่ว่างใน buffer.memory"}
 	epochBumped = message{
 		"Moved to producer epoch {0}, in which sequence numbers start again.",
 		"ขึ้น producer epoch {0} และเริ่มนับ sequence ใหม่"}
@@ -46,8 +43,6 @@ func (l *Logs) observeProducer(e event.Event) {
 		l.producers[what.From].countSent(len(what.Records))
 	case event.RecordBuffered:
 		l.producers[what.From].countKey(l.model.Record(what.Record))
-	case event.SendBlocked:
-		l.producers[what.From].fold(lineKind{level: Warn, template: sendBlocked})
 	case event.EpochBumped:
 		l.producers[what.From].fold(lineKind{level: Info, template: epochBumped}, int(what.Epoch))
 	case event.Retrying:
@@ -65,7 +60,7 @@ func (l *Logs) startProducer(e event.ProducerStarted) {
 		l.producers[e.Name] = p
 	} else {
 		p.flush()
-		p.info(producerClosing, p.waiting)
+		p.applicationInfo(producerClosing, p.waiting)
 		clear(p.leaders)
 		p.listed = listedKeys{}
 	}
@@ -75,6 +70,7 @@ func (l *Logs) startProducer(e event.ProducerStarted) {
 	}
 }
 
+// Source: Sender.completeBatch, 4.1.0, for the level.
 func (p *producerLog) retrying(e event.Retrying) {
 	kind := lineKind{
 		level:     Warn,
@@ -86,27 +82,28 @@ func (p *producerLog) retrying(e event.Retrying) {
 }
 
 func (p *producerLog) completed(e event.Completed) {
-	p.waiting -= len(e.Records)
 	first := p.logs.model.Record(e.Records[0])
 	if e.Exception.Name == "" {
 		p.countAck(first, e)
 		return
 	}
+	p.waiting -= len(e.Records)
 	target := first.Topic.Name
 	if first.Partition != nil {
 		target = first.Partition.Name
 	}
 	kind := lineKind{
-		level:     Error,
-		errorName: e.Exception.Name,
-		template:  sendFailed,
-		subject:   p.reason(e.Exception),
+		level:         Error,
+		errorName:     e.Exception.Name,
+		template:      sendFailed,
+		isApplication: true,
+		subject:       p.reason(e.Exception),
 	}
 	p.foldTotal(kind, len(e.Records), target)
 }
 
 var reasons = [...]message{
-	event.BrokerError:    {"broker {0} returned an error", "broker {0} ตอบ error"},
+	event.BrokerError:    {"the broker returned an error", "broker ตอบ error"},
 	event.ConnectionLost: {"the connection to broker {0} closed", "connection กับ broker {0} ขาด"},
 	event.NoResponse: {
 		"no response from broker {0} within request.timeout.ms",

@@ -20,10 +20,9 @@ type sendTraffic struct {
 	partitions int              // how many the producer knew of when it placed the last of them
 }
 
-// ackRange has the rising offsets that one broker has acknowledged in a partition.
+// ackRange has the rising offsets of a partition's callbacks. A callback names no broker.
 type ackRange struct {
 	offsetRange
-	broker    string
 	slowestMs int64
 }
 
@@ -33,22 +32,28 @@ func (p *producerLog) countSent(records int) {
 	p.markDue()
 }
 
+// countAck begins a new summary if a partition's offsets go back, so that no range hides the jump.
 func (p *producerLog) countAck(first *model.Record, e event.Completed) {
-	p.markDue()
-	if e.BaseOffset < 0 {
-		p.traffic.unconfirmed += len(e.Records)
-		return
-	}
 	var current *ackRange
 	for _, acks := range p.traffic.acks {
 		if acks.partition == first.Partition.Name {
 			current = acks
 		}
 	}
-	broker := first.Outgoing.To.Name
-	if current == nil || current.broker != broker || e.BaseOffset <= current.last {
+	hasOffset := e.BaseOffset >= 0
+	if hasOffset && current != nil && e.BaseOffset <= current.last {
+		p.flush()
+		current = nil
+	}
+	p.waiting -= len(e.Records)
+	p.markDue()
+	if !hasOffset {
+		p.traffic.unconfirmed += len(e.Records)
+		return
+	}
+	if current == nil {
 		offsets := offsetRange{partition: first.Partition.Name, first: e.BaseOffset}
-		current = &ackRange{offsetRange: offsets, broker: broker}
+		current = &ackRange{offsetRange: offsets}
 		p.traffic.acks = append(p.traffic.acks, current)
 	}
 	current.last = e.BaseOffset + int64(len(e.Records)) - 1
@@ -58,7 +63,7 @@ func (p *producerLog) countAck(first *model.Record, e event.Completed) {
 var (
 	sentRecords = message{"Sent {0:record}.", "ส่ง {0} record"}
 	gotAcks     = message{"Acks: {0}.", "ได้ ack: {0}"}
-	ackedBy     = message{"{0} from {1} within {2}", "{0} จาก {1} ภายใน {2}"}
+	ackedWithin = message{"{0} within {1}", "{0} ภายใน {1}"}
 	unconfirmed = message{
 		"{0:record} succeeded without an offset.",
 		"สำเร็จโดยไม่ได้ offset {0} record"}
@@ -93,8 +98,7 @@ func (p *producerLog) writeTraffic() {
 func (p *producerLog) acksText(all []*ackRange) string {
 	var items []string
 	for _, acks := range all {
-		items = append(items, p.say(ackedBy, p.rangeText(acks.offsetRange), acks.broker,
-			duration(acks.slowestMs)))
+		items = append(items, p.say(ackedWithin, p.rangeText(acks.offsetRange), duration(acks.slowestMs)))
 	}
 	slices.Sort(items)
 	return p.say(gotAcks, strings.Join(items, "; "))

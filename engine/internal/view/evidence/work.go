@@ -66,8 +66,6 @@ var (
 	processedRecords = message{"Processed {0:record}: {1}.", "ประมวลผล {0} record: {1}"}
 	committedOffsets = message{"Committed: {0}.", "commit แล้ว: {0}"}
 	atOffset         = message{"{0} at {1}", "{0} ที่ {1}"}
-	commitFailed     = message{"A commit request failed: {0}.", "commit request ไม่สำเร็จ: {0}"}
-	autoCommitFailed = message{"An auto-commit failed: {0}.", "auto-commit ไม่สำเร็จ: {0}"}
 )
 
 // polled takes one partition's part of a poll.
@@ -84,7 +82,7 @@ func (c *consumerLog) polled() {
 func (c *consumerLog) announcePoll() {
 	c.poll.isAnnounced = true
 	c.nextBigPollMs = c.logs.nowMs + periodMs
-	c.info(bigPoll, c.poll.count, c.rangesText(c.poll.readRanges))
+	c.applicationInfo(bigPoll, c.poll.count, c.rangesText(c.poll.readRanges))
 }
 
 func (c *consumerLog) countProcessed() {
@@ -103,7 +101,7 @@ func (c *consumerLog) endPollIfDone() {
 	isSlow := tookMs > slowPollMs
 	if isSlow || c.poll.isAnnounced && tookMs > 0 {
 		c.writeWork()
-		c.info(pollFinished, c.poll.count, duration(tookMs))
+		c.applicationInfo(pollFinished, c.poll.count, duration(tookMs))
 	}
 	if isSlow {
 		c.nextBigPollMs = 0
@@ -129,6 +127,7 @@ var (
 
 func (c *consumerLog) processingFailed(partition string, e event.ProcessingFailed) {
 	kind := lineKind{level: Error, errorName: processingException, subject: partition}
+	kind.isApplication = true
 	switch {
 	case e.Policy == event.DeadLetterOnError:
 		kind.template = failedAndForwarding
@@ -143,17 +142,12 @@ func (c *consumerLog) processingFailed(partition string, e event.ProcessingFaile
 }
 
 func (c *consumerLog) committed(e event.Committed) {
-	failure := lineKind{level: Warn, errorName: codeName(e.Outcome)}
 	switch {
 	case e.Consumer != c.run.Consumer: // the last commit of a closed run can outlast it
 	case e.Outcome == kerr.None:
 		c.noteCommit(e.Commit)
-	case e.Auto:
-		failure.template = autoCommitFailed
-		c.fold(failure, c.commitText(e.Commit))
-	case e.Sent: // without a request, only the exception is logged
-		failure.template = commitFailed
-		c.fold(failure, c.commitText(e.Commit))
+	default:
+		c.commitFailed(e)
 	}
 }
 

@@ -49,6 +49,7 @@ type Group struct {
 type Listing struct {
 	ID         string
 	Member     *Run
+	ClientID   string // in a classic group, a static member inherits that of the one it replaces
 	Partitions []string
 	event.Reconciliation
 }
@@ -177,11 +178,14 @@ func (m *Model) groupChanged(e event.GroupChanged) {
 	g, subject := m.Group(e.Group.Name), m.Run(e.Subject.Member)
 	switch e.Kind {
 	case group.MemberAdded:
-		g.Listed = append(g.Listed, Listing{ID: e.Subject.ID, Member: subject})
+		g.Listed = append(g.Listed, Listing{ID: e.Subject.ID, Member: subject, ClientID: subject.Name})
 		subject.memberID = e.Subject.ID
 	case group.MemberReplaced:
 		added := g.unlist(e.Replaced.ID)
 		added.ID, added.Member = e.Subject.ID, subject
+		if e.Group.UsesConsumerProtocol {
+			added.ClientID = subject.Name
+		}
 		g.Listed, subject.memberID = append(g.Listed, added), e.Subject.ID
 		for p, owner := range g.Owners {
 			if owner == m.Run(e.Replaced.Member) {
@@ -244,7 +248,8 @@ func (m *Model) loadGroups(all []event.Group) {
 		g.Assignor = cmp.Or(loaded.Protocol, g.Assignor)
 		g.Listed = nil
 		for _, share := range loaded.Members {
-			g.Listed = append(g.Listed, Listing{ID: share.ID, Member: m.Run(share.Member)})
+			listed := Listing{ID: share.ID, Member: m.Run(share.Member), ClientID: share.ClientID}
+			g.Listed = append(g.Listed, listed)
 		}
 		g.UsesConsumerProtocol = loaded.UsesConsumerProtocol
 		if g.UsesConsumerProtocol {
