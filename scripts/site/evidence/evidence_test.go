@@ -94,10 +94,12 @@ func TestALogHasTheTimeOfDay(t *testing.T) {
 			"level":  "WARN",
 			"error":  "TimeoutException",
 			"text":   "No answer.",
+
+			"application": true,
 		}))
 	got := e.Logs(time.Time{}.Add(19 * time.Hour))
-	want := []Log{{"till", []string{"19:00:03 WARN  TimeoutException: No answer."}}}
+	want := []Log{{"till", []Line{{"19:00:03 WARN ", "TimeoutException: No answer.", true}}}}
 	if !reflect.DeepEqual(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("got %v, want %v", got, want)
 	}
 }

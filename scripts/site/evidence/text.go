@@ -69,7 +69,14 @@ func (e *Evidence) align(table string, rows []row) string {
 // Log is the log of one client.
 type Log struct {
 	Client string
-	Lines  []string
+	Lines  []Line
+}
+
+// Line is one line of a Log.
+type Line struct {
+	Prefix        string // the time and the level
+	Text          string
+	IsApplication bool // the application wrote it, and not the client library
 }
 
 // Logs returns the logs that have any lines. The argument is the time of day at the start.
@@ -89,12 +96,16 @@ func (e *Evidence) Logs(clock time.Time) (logs []Log) {
 	return logs
 }
 
-func (e *Evidence) formatLine(line row, clock time.Time) string {
+func (e *Evidence) formatLine(line row, clock time.Time) Line {
 	timeMs, _ := line["timeMs"].(float64)
 	elapsed := time.Duration(int64(timeMs)-e.startMs) * time.Millisecond
 	text := fmt.Sprint(line["text"])
 	if name, ok := line["error"].(string); ok {
 		text = name + ": " + text
 	}
-	return fmt.Sprintf("%s %-5s %s", clock.Add(elapsed).Format(time.TimeOnly), line["level"], text)
+	return Line{
+		Prefix:        fmt.Sprintf("%s %-5s", clock.Add(elapsed).Format(time.TimeOnly), line["level"]),
+		Text:          text,
+		IsApplication: line["application"] == true,
+	}
 }

@@ -123,12 +123,15 @@ export class LogsPane extends Canvas {
    * @param {LogLine} line
    * @param {Frame} frame
    */
-  lineView({ actor, timeMs, level, error, text }, frame) {
+  lineView({ actor, timeMs, level, error, text, application }, frame) {
     const time = timeText(Number(timeMs) - frame.recording.startMs, frame.clockMs);
+    const origin = application && h("small",
+      { class: "log-origin", title: this.t("evidence.logs.legend") },
+      this.t("evidence.logs.application"));
     return h("li", { "data-level": level },
       h("span", { class: "log-time" }, time), " ",
       h("span", { class: "log-level", ...CODE }, icon(ICONS[level], 13), level), " ",
       !this.isOneClient && h("span", { class: "log-client", ...CODE }, this.nameOf(actor, frame)),
-      h("p", null, error && h("b", CODE, `${error}: `), text));
+      h("p", null, origin, origin && " ", error && h("b", CODE, `${error}: `), text));
   }
 }
