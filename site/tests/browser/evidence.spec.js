@@ -39,7 +39,7 @@ const distanceFromEnd = (pane) =>
     Math.round(scrollHeight - scrollTop - clientHeight));
 
 test("the tabs work by keyboard, and follow the playhead @smoke", async ({ page, site }) => {
-  const { tab, pane, axis, chart, menu } = await open({ page, site });
+  const { t, tab, pane, axis, chart, menu } = await open({ page, site });
   await expect(chart("under-replicated").locator("b")).toHaveText("3");
   await tab("charts").press("ArrowLeft");
   await expect(tab("topics")).toBeFocused();
@@ -55,6 +55,9 @@ test("the tabs work by keyboard, and follow the playhead @smoke", async ({ page,
   await expect(pane).toContainText("ERROR");
   await menu("evidence.logs.client").selectOption({ label: "cook" });
   await expect(pane).not.toContainText("ERROR");
+  const lines = pane.getByRole("listitem");
+  await expect(lines.first()).not.toContainText(t("evidence.logs.application"));
+  await expect(lines.last()).toContainText(t("evidence.logs.application"));
 });
 
 test("a running log follows its end until the reader scrolls up", async ({ page, site }) => {

@@ -43,9 +43,10 @@ function requireReleased(name, features, isPublic = () => true) {
   const current = new Set(features);
   const added = newItems(name, [...current].filter(isPublic).sort(), (text) => text.split("\n"));
   if (added.length > 0) record(name, `${added.join("\n")}\n`);
-  // A Partial type or an intersection is on one line, and so are members added at its end.
-  const isKept = (line) => current.has(line) || /(: Partial<| & )\{.*; \}>?$/.test(line)
-    && [...current].some((each) => keepsMembers(each, line));
+  // A Partial, an Omit or an intersection is on one line, and so are members added at its end.
+  const endOf = (line) => /(?:: Partial<|: Omit<| & )\{.*(; \}(?:, "\w+")?>?)$/.exec(line)?.[1];
+  const isKept = (line) => current.has(line) || endOf(line)
+    && [...current].some((each) => endOf(each) === endOf(line) && keepsMembers(each, line));
   assert.deepEqual(recorded(name).flatMap(({ release, text }) => text.trimEnd().split("\n")
     .filter((line) => !isKept(line)).map((line) => `${release}/${name}: ${line}`)), []);
 }
