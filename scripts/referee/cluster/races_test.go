@@ -42,8 +42,8 @@ var otherOutcomes = []outcome{
 	{stalledWithNewProtocol, "kitchen2 never has partition 2", stalledPartition(2, "0s..12s")},
 }
 
-// Both kitchens start together, and the first to join keeps two partitions. A partition of the killed
-// kitchen2 waits for its session of 45 s, and any other only for a restart and two heartbeats.
+// Both kitchens start together, and the first to join keeps two partitions. A partition of the
+// killed kitchen2 waits for its session of 45 s, and any other for a restart and two heartbeats.
 const stalledWithNewProtocol = "course/on-call-stalled-kitchens-group.protocol-consumer"
 
 func stalledPartition(index int, latency string) map[string]string {

@@ -58,7 +58,7 @@ type Confirmation struct {
 	PlayedBy  string  // "broker", "classes" or "cluster"
 	Refetched bool    // a fetch was repeated, because Kafka reads one segment at a time
 	PowerCut  bool    // a power cut was simulated
-	Measured  string  // Kafka's values where the script allows a range, or for an incident's first goal
+	Measured  string  // Kafka's values for the script's ranges, or for an incident's first goal
 	Newer     Outcome // on recording.NewerVersion
 }
 

@@ -100,7 +100,8 @@ func delayRestarts(script string, delay time.Duration) string {
 
 func TestAVariationChangesOnlyItsOwnThing(t *testing.T) {
 	got := delayRestarts("kill A\nrestart A\nwait 1s\nrestart B\nwait 5s\n", 2*time.Second)
-	want := "kill A\nwait 1000ms\nstop B\nwait 1000ms\nrestart A\nwait 1000ms\nrestart B\nwait 3000ms\n"
+	want := "kill A\nwait 1000ms\nstop B\nwait 1000ms\n" +
+		"restart A\nwait 1000ms\nrestart B\nwait 3000ms\n"
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -89,7 +89,7 @@ func TestNothingDependsOnABrokerWithin20SecondsOfItsRestart(t *testing.T) {
 	}
 }
 
-// A reader may bring the same two favourite choices to every incident, and take those that it offers.
+// A reader may bring the same two choices to every incident, and take those that it offers.
 func TestAnyTwoChoicesRunTogetherAndSolveAtMostThreeIncidents(t *testing.T) {
 	testtier.Require(t, testtier.Full) // plays hundreds of scripts
 	incidents := courseIncidents(t)
