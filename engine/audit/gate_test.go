@@ -65,6 +65,7 @@ func TestAnAssumptionFillsInGapsAndHidesNoRisk_CI(t *testing.T) {
 	const (
 		all      = gate + assumeTopic + "--assume acks=all "
 		broker   = "services:\n  a:\n    image: apache/kafka\n"
+		pool     = "kind: KafkaNodePool\nspec:\n  roles: [broker]\n  replicas: "
 		profiles = "spring.kafka.producer.acks=all\n#---\n" +
 			"spring.config.activate.on-profile=fast\nspring.kafka.producer.acks=0"
 	)
@@ -84,6 +85,13 @@ func TestAnAssumptionFillsInGapsAndHidesNoRisk_CI(t *testing.T) {
 		{"p.put(\"acks\", \"all\");\nif (x) p.put(\"acks\", \"0\");", all, 1, "This line has 0"},
 		{"A_REPLICATION_FACTOR=$X\nB_REPLICATION_FACTOR=1\nacks=all", all, 1, "This line has 1"},
 		{`kafka.producer.acks="0"`, all, 1, "does not replace the riskier value 0"},
+		{pool + "1", all, 1, "found lost"},
+		{pool + "1\n---\n" + strings.Replace(pool, "broker", "controller", 1) + "3",
+			all, 1, "found lost"},
+		{pool + "1\n==\n" + pool + "2", all, 0, "These brokers do not set min.insync.replicas"},
+		{"resource \"kafka_topic\" \"a\" {\n  name = \"a\"\n  replication_factor = var.prod ? 3 : 1\n}",
+			all, 1, "This line has 1"},
+		{`p.put("acks", isFast ? "0" : "all");`, all, 1, "This line has 0"},
 		{profiles, all, 1, "This line has 0"},
 		{profiles, all + "--set profile=default", 0, "no way"},
 		{"auto.offset.reset=earliest",

@@ -2,6 +2,7 @@ package settings
 
 import (
 	"cmp"
+	"strconv"
 	"strings"
 
 	"kaenlog/engine/internal/audit/scan"
@@ -83,9 +84,37 @@ func (s *service) isBroker() bool {
 	return s.isConfigured && !toolImage().MatchString(s.image) || s.hasDefaults && isExcerpt
 }
 
+// nodePools returns Strimzi's pools of brokers. Those of one cluster count as one document.
+func (r *reading) nodePools(entries []scan.Entry) (pools []*service) {
+	hasBrokers := map[int]bool{}
+	for _, e := range entries {
+		if strings.HasPrefix(e.Key, "spec.roles") && e.Value == "broker" {
+			hasBrokers[e.Document] = true
+		}
+	}
+	firstDocument := map[string]int{} // by cluster
+	for _, e := range entries {
+		resource := r.document(e.Document).values
+		if resource["kind"] != "KafkaNodePool" || e.Key != "spec.replicas" || !hasBrokers[e.Document] {
+			continue
+		}
+		count, err := strconv.ParseInt(e.Value, 10, 32)
+		if err != nil || count < 0 {
+			return nil // the size of the cluster is unknown
+		}
+		cluster := resource["metadata.labels.strimzi.io/cluster"]
+		if _, exists := firstDocument[cluster]; !exists {
+			firstDocument[cluster] = e.Document
+		}
+		pools = append(pools, &service{document: firstDocument[cluster], isConfigured: true,
+			brokerCount: brokerCount{count: count, at: e.Position}})
+	}
+	return pools
+}
+
 // countBrokers returns the smallest cluster among the Compose files and Strimzi's resources.
 func (r *reading) countBrokers(entries []scan.Entry) (smallest brokerCount) {
-	var services []*service
+	services := r.nodePools(entries)
 	var last scan.Entry
 	for _, e := range entries {
 		isOfStrimzi := r.document(e.Document).values["kind"] == "Kafka"

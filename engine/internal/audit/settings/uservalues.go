@@ -74,7 +74,7 @@ func (s *Settings) assume(assumed values) {
 			case !isAssumed, p.Values[k.Name].Source == FromFlag:
 			case p.CanAssume(k.Name, text) && (p.IsOpen(k.Name) || !isAnswer[k.Name]):
 				filled[k.Name] = text
-				s.noteAssumption(k.Name, text, p.Values[k.Name])
+				s.noteAssumption(p, k.Name, text)
 			case isRiskier(k.Name, shown, text):
 				s.addCaveat(Remark, k.Name, at,
 					"Your assumption {0}={1} does not replace the riskier value {2}.",
@@ -85,12 +85,17 @@ func (s *Settings) assume(assumed values) {
 	}
 }
 
-func (s *Settings) noteAssumption(name, text string, old Value) {
+func (s *Settings) noteAssumption(p *Part, name, text string) {
+	old := p.Values[name]
 	s.Recognised = s.Recognised || old.Source == Unknown
 	if old.Source == Unknown && old.Line > 0 {
 		s.addCaveat(Remark, name, old.Position,
 			"We cannot tell the value here, so we used your assumption {0}={1}.",
 			"บอกค่าตรงนี้ไม่ได้ จึงใช้ {0}={1} ตามที่คุณสมมติ", name, text)
+	} else if p.brokers.count > 0 {
+		s.addCaveat(Remark, name, p.brokers.at,
+			"These brokers do not set {0}, so your assumption of {1} holds only if you set it elsewhere.",
+			"broker ชุดนี้ไม่ได้ตั้ง {0} ค่า {1} ที่คุณสมมติจึงจริงก็ต่อเมื่อไปตั้งไว้ที่อื่น", name, text)
 	}
 }
 

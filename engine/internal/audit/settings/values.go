@@ -176,5 +176,20 @@ func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 		v.note = l.Say("The value of {0} is unknown: we can only read {1}.",
 			"ไม่รู้ค่าของ {0} เพราะตัวตรวจอ่านได้เฉพาะ {1}", k.Name, k.usage(l))
 	}
+	if v.Source == Unknown && v.Text == "" {
+		for _, branch := range branchesOf(r.text.Lines.At(c.Position)) {
+			v.notePossible(k.Name, branch, c.Position)
+		}
+	}
 	return v
+}
+
+var conditionalValue = scan.Pattern(`\s\?\s+["']?([\w.-]+)["']?\s+:\s+["']?([\w.-]+)`)
+
+// branchesOf returns both results of a line's conditional expression, as in prod ? 3 : 1.
+func branchesOf(line string) []string {
+	if match := conditionalValue().FindStringSubmatch(line); match != nil {
+		return match[1:]
+	}
+	return nil
 }
