@@ -115,7 +115,15 @@ function wantedOf(name, type, value) {
 export const markupWarnings = (element) => [...ignoredBy(element, "step", OF_STEP),
   ...ignoredBy(element, "choice", hasIncidentParts(element) ? OF_EDIT : OF_CHOICE),
   ...ignoredBy(element, "alert", OF_ALERT), ...ignoredBy(element, "slider", OF_SLIDER),
-  ...ignoredBy(element, "note", OF_NOTE), ...forgottenSlots(element), ...unusedTimeline(element)];
+  ...ignoredBy(element, "note", OF_NOTE), ...forgottenSlots(element), ...unusedTimeline(element),
+  ...misplacedLimit(element)];
+
+/** @type {(element: Node) => Pitfall[]} */
+function misplacedLimit({ places }) {
+  const offset = places["data-max-changes"];
+  if (offset === undefined) return [];
+  return [{ offset, message: 'data-max-changes works only on the slot="alert"' }];
+}
 
 /** @type {(element: Node) => Pitfall[]} */
 function unusedTimeline({ props, places }) {

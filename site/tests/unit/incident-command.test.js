@@ -65,7 +65,7 @@ ciTest("check finds a fix of two changes, if the limit allows it", () => {
   assert.match(stderr, /:17: note: "Speed: 10\/s" with "Stop a broker: C" solves the incident/);
   assert.equal(status, 0);
   const limited = run({ "a.html": page.replace('changes="2"', 'changes="1"') }, "check", ".");
-  assert.match(limited.stderr, /no single choice meets the goal/);
+  assert.match(limited.stderr, /no single choice \(data-max-changes is 1\) meets the goal/);
 });
 
 ciTest("check warns of two choices that cannot run together", () => {
@@ -81,6 +81,7 @@ ciTest("check reports each mistake in an incident at its line", () => {
     ['"4s"', '"soon"', /:2: .*soon/],
     ['"lag"', '"lga"', /:2: .*lga/],
     ["data-charts", "data-chart", /:2: warning: an alert ignores "data-chart"/],
+    ["<klog-playground", '<klog-playground data-max-changes="1"', /:1: warning: data-max-changes/],
     ["wait 6s", "wiat 6s", /:9: .*wiat/],
     ["handled-count", "handeld-count", /:13: .*handeld/],
     ["expect --group", "--group", /:13: not a command: write `expect --group/],

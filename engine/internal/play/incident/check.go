@@ -42,6 +42,9 @@ func (in Incident) Check() Findings {
 		tried += " or pair of choices"
 		c.checkPairs()
 	}
+	if in.IsOneChangeOnly {
+		tried += " (data-max-changes is 1)"
+	}
 	if c.Solutions == nil && c.Problems == nil {
 		g := c.closest.missed()[0]
 		c.Problems = append(c.Problems, problemAt("goal", g.command.Line,

@@ -20,7 +20,7 @@ func TestCheckFindsAFixOfTwoChanges(t *testing.T) {
 func TestAPairThatTheReaderCannotSelectIsNoFix(t *testing.T) {
 	in := slowCookAndTill()
 	in.IsOneChangeOnly = true
-	onlyProblem(t, in, "no single choice meets")
+	onlyProblem(t, in, "no single choice (data-max-changes is 1) meets")
 
 	in = slowCookAndTill()
 	in.Changes[1][2].Set += "\n@till !acks"
