@@ -72,7 +72,7 @@ func actualValue(text, guess string) string {
 
 // fault adds a fault, a repair or an election, and returns how many seconds Kafka needs for it.
 func (h *history) fault() (seconds int) {
-	const toFence, toFollow = 4, 2
+	const toFence, toFollow = 4, 5
 	for {
 		name := h.pick("A", "B", "C", h.ask("leader", "none"))
 		if name == "none" {

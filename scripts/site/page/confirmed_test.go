@@ -82,8 +82,8 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark_CI(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, want := range map[string]Mark{
-		"lost-ack":          {"4.1.0", []string{"broker", "power-cut"}, ""},
-		"shop-out-of-range": {"4.1.0", []string{"classes", "differs"}, "4.4.0"},
+		"lost-ack":          {"4.1.0", []string{"broker", "power-cut"}, "", ""},
+		"shop-out-of-range": {"4.1.0", []string{"classes", "differs"}, "", "4.4.0"},
 		"shop-min-bytes":    {},
 		"snapshots":         {},
 	} {
