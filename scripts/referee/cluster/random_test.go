@@ -155,7 +155,8 @@ func TestRandomHistoriesHoldOnKafka(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			script := randomHistory(t, seed)
 			p, _ := prepare(t, script)
-			if compareAttempt(t, t.Name(), p, kafka.play(t, p)); t.Failed() {
+			compareAttempt(t, t.Name(), p, kafka.play(t, p))
+			if t.Failed() {
 				t.Log("the script:\n" + script)
 			}
 		})

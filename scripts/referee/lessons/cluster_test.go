@@ -192,7 +192,8 @@ func (r *replicas) operate(id int32) {
 		r.kafka.Heal(id)
 		r.isolated[id] = false
 	case "crash":
-		if must(r.t, r.kafka.CutPower(id)); !r.syncs {
+		must(r.t, r.kafka.CutPower(id))
+		if !r.syncs {
 			must(r.t, r.kafka.LoseUnsynced(id, r.topic, 0, 0))
 		}
 	case "restart":
