@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -57,10 +58,11 @@ func (p *plan) agree(q question, d referee.Diff, attempt recording.Facts) bool {
 	return max(kafkas-ours, ours-kafkas) <= p.tolerance(d.Case, q, attempt)
 }
 
-// isChange reports whether two releases of Kafka differ in a tool's output or in a verdict.
+// isChange reports whether two releases of Kafka differ in a tool's output, or in a verdict that
+// no race explains.
 func (p *plan) isChange(d referee.Diff) bool {
 	q := p.questionOf(d.Key)
-	return q.kind == "describe" || q.isMetBy(d.Kafka) != q.isMetBy(d.Ours)
+	return q.kind == "describe" || q.isMetBy(d.Kafka) != q.isMetBy(d.Ours) && !isOtherOutcome(d)
 }
 
 // question is what a fact's key has asked.
@@ -157,5 +159,44 @@ func TestAValueWithinTheScriptsRangeMustAlsoBeCloseToOurs(t *testing.T) {
 	}
 	if len(p.disagreements(t, "case", nil)) == 0 {
 		t.Error("an attempt without values agrees")
+	}
+}
+
+func TestAKnownRaceIsNoChangeBetweenReleases(t *testing.T) {
+	const name = "follower-slow-two-partitions"
+	text, err := os.ReadFile("testdata/" + name + ".klog")
+	must(t, err)
+	p, _ := prepare(t, string(text))
+	for newer, want := range map[string]bool{"12059ms": false, "14269ms": false, "24145ms": true} {
+		d := referee.Diff{Case: name, Key: "9 expect slowest-ack=10s..12500ms",
+			Kafka: "12195ms", Ours: newer}
+		if p.isChange(d) != want {
+			t.Errorf("%s is a change: got %v", newer, !want)
+		}
+	}
+}
+
+// Kafka 4.1.0 has given 42782ms for our 51351ms after a kill.
+func TestOnlyAKilledConsumerAddsASecondHeartbeatToTheTolerance(t *testing.T) {
+	for command, want := range map[string]int64{"leave": 5500, "kill": 10500} {
+		p, _ := prepare(t, "config mode=kafka\nconsumer ann --group g\n"+command+" ann\n"+
+			"expect max-latency=0s\n")
+		if got := p.tolerance("case", p.questionOf("4 expect max-latency=0s"), nil); got != want {
+			t.Errorf("after %s: got %d ms, want %d ms", command, got, want)
+		}
+	}
+}
+
+// Kafka 4.1.0 has given 42 for our 66.
+func TestASharedFetchExplainsOnlyTheRecordsThatStillWait(t *testing.T) {
+	for _, c := range []struct {
+		partition, kafka string
+		want             bool
+	}{{"2", "42", true}, {"2", "30", false}, {"2", "80", false}, {"0", "42", false}} {
+		d := referee.Diff{Case: "course/on-call-slow-orders-unchanged", Kafka: c.kafka, Ours: "66",
+			Key: "15 read --topic orders --partition " + c.partition + " acknowledged-count"}
+		if sharesAFetch(d) != c.want {
+			t.Errorf("%+v: got %v", c, !c.want)
+		}
 	}
 }

@@ -23,6 +23,10 @@ var otherOutcomes = []outcome{
 		},
 	},
 	{
+		"follower-slow-two-partitions", "a fetch gets only one of a request's two partitions",
+		map[string]string{"9 expect slowest-ack=10s..12500ms": "12501ms..14500ms"},
+	},
+	{
 		"group-cooperative-backlog", "a response reaches cat within its poll, which saves a poll",
 		map[string]string{"14 expect assigned-count=0": "1"},
 	},
@@ -37,13 +41,14 @@ var otherOutcomes = []outcome{
 			"40 read --group uniforms --topic orders --partition 5 handled-count": "82..83",
 		},
 	},
-	{stalledWithNewProtocol, "kitchen2 gets partition 0 too", stalledPartition(0, "45s..57s")},
+	{stalledWithNewProtocol, "kitchen2 gets partition 0 too", stalledPartition(0, "40s..57s")},
 	{stalledWithNewProtocol, "kitchen2 never has partition 1", stalledPartition(1, "0s..12s")},
 	{stalledWithNewProtocol, "kitchen2 never has partition 2", stalledPartition(2, "0s..12s")},
 }
 
 // Both kitchens start together, and the first to join keeps two partitions. A partition of the
-// killed kitchen2 waits for its session of 45 s, and any other for a restart and two heartbeats.
+// killed kitchen2 waits for its session of 45 s, which began up to 5 s before the kill. Any other
+// waits for a restart and two heartbeats.
 const stalledWithNewProtocol = "course/on-call-stalled-kitchens-group.protocol-consumer"
 
 func stalledPartition(index int, latency string) map[string]string {
@@ -60,4 +65,13 @@ func (o outcome) explains(diffs []referee.Diff) bool {
 func (o outcome) includes(d referee.Diff) bool {
 	want, ok := o.values[d.Key]
 	return ok && d.Case == o.script && lessons.Meets(want, d.Kafka, false)
+}
+
+// isOtherOutcome reports whether either value of a difference comes from a known race.
+func isOtherOutcome(d referee.Diff) bool {
+	swapped := d
+	swapped.Kafka, swapped.Ours = d.Ours, d.Kafka
+	return slices.ContainsFunc(otherOutcomes, func(o outcome) bool {
+		return o.includes(d) || o.includes(swapped)
+	})
 }

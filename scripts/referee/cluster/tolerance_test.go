@@ -32,7 +32,7 @@ var (
 func (p *plan) tolerance(name string, q question, attempt recording.Facts) int64 {
 	ms := reactionTime.Milliseconds() + p.brokerSlackMs(q.Line) + p.startSlackMs(attempt)
 	if q.value == "max-latency" || slices.Contains(consumedCounts, q.value) {
-		ms += consumerTimerMs
+		ms += consumerTimerMs + p.sessionSlackMs(q.Line)
 	}
 	switch {
 	case isDuration(q.value):
@@ -81,6 +81,17 @@ func (p *plan) brokerSlackMs(line int) (ms int64) {
 		}
 	}
 	return ms
+}
+
+// sessionSlackMs allows for a client that is killed before a line. Its session runs from its own
+// last heartbeat, whose phase is independent of the heartbeats of the members that take over.
+func (p *plan) sessionSlackMs(line int) int64 {
+	for _, s := range p.steps {
+		if s.Line < line && s.name == "kill" && !p.namesNode(s) {
+			return consumerTimerMs
+		}
+	}
+	return 0
 }
 
 // startSlackMs returns how much longer an outage lasts in real time, because a JVM has to start.
