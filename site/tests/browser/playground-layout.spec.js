@@ -57,7 +57,7 @@ test("on a phone the stage stays above the steps, and hides neither focus nor an
   expect(await play.output.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
 
   await play.step("A comes back").focus();
-  const labels = ["Send soup", "Unplug broker A, elect broker B", "Send rice", "Broker B fetches",
+  const labels = ["Send soup", "Unplug broker A, let broker B lead", "Send rice", "Broker B fetches",
     "Send tea"];
   for (const name of labels) {
     await page.keyboard.press("Shift+Tab");
