@@ -114,7 +114,7 @@ export function startPage({ tools = [], single } = {}) {
     ["div.search", (box) => enableSearch(box, root, single?.startSearch)],
     ["template#terms", enableTerms],
     ["a.lang-switch", enableLanguageLink],
-    ["main", enableFolds],
+    [".deeper", enableFolds],
     ["main", enableStickyColumns],
     ["main", openForPrint],
   ];

@@ -1,11 +1,18 @@
-// Folds a lesson's contents and its deeper sections on a phone. The HTML has them open, for readers
-// without scripts. Find-in-page opens one by itself, and print.js opens all.
+// Folds a lesson's deeper sections. The HTML has them open, for readers without scripts.
+// Find-in-page opens one by itself, and print.js opens all.
 
-import { all } from "./dom.js";
+import { button } from "../ui/controls.js";
+import { all, mount } from "./dom.js";
 
-export function enableFolds() {
+/** @import { Translate } from "../ui/types.js" */
+/** @import { Page } from "./course.js" */
+
+/**
+ * @param {HTMLElement} heading of all the folds
+ * @param {Page} page
+ */
+export function enableFolds(heading, { t }) {
   const folds = /** @type {HTMLDetailsElement[]} */ (all("details.fold"));
-  if (folds.length === 0) return;
   // Back and a reload restore the scroll position, which needs the same folds.
   const remember = () => {
     try {
@@ -20,11 +27,11 @@ export function enableFolds() {
     target?.scrollIntoView();
   };
   const remembered = history.state?.folds;
-  const isWide = window.matchMedia("(width >= 62.5rem)").matches;
   for (const [i, fold] of folds.entries()) {
-    fold.open = remembered?.[i] ?? isWide;
+    fold.open = remembered?.[i] ?? false;
     fold.addEventListener("toggle", remember);
   }
+  offerToOpenAll(t, heading, folds);
   if (!remembered) openTarget();
   window.addEventListener("hashchange", () => {
     openTarget();
@@ -34,4 +41,20 @@ export function enableFolds() {
   document.addEventListener("click", ({ target }) => {
     if (target instanceof Element && target.closest("a")?.href === location.href) openTarget();
   });
+}
+
+/**
+ * @param {Translate} t
+ * @param {HTMLElement} heading
+ * @param {HTMLDetailsElement[]} folds
+ */
+function offerToOpenAll(t, heading, folds) {
+  const update = mount((container) => heading.append(container), () => {
+    const isAnyClosed = folds.some(({ open }) => !open);
+    return button(t(isAnyClosed ? "route.open-all" : "route.close-all"), () => {
+      for (const fold of folds) fold.open = isAnyClosed;
+    });
+  });
+  for (const fold of folds) fold.addEventListener("toggle", update);
+  update();
 }

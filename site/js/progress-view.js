@@ -1,4 +1,4 @@
-// Records and shows the reader's progress: check marks in the table of contents and on the route,
+// Records and shows the reader's progress: check marks on verified sections and on the route,
 // and the buttons that save, load and clear it.
 
 import { button } from "../ui/controls.js";
@@ -17,8 +17,8 @@ import { enableRoute } from "./route.js";
  */
 export function showProgress(footer, page) {
   const { t, progress, name } = page;
-  const marks = all(".toc li[data-sections]").map((item) => mount(
-    (mark) => item.firstElementChild?.append(mark),
+  const marks = all("[data-sections]").map((item) => mount(
+    (mark) => (item.querySelector("a") ?? item).append(mark),
     () => item.dataset.sections?.split(" ").every((id) => progress.hasProved(id))
       && h("small", { class: "verified" }, `✓ ${t("progress.verified")}`)));
   let status = "";

@@ -6,12 +6,13 @@
 // its promise, or a reference, excerpt, program or guide is unused.
 //
 // A page is a sequence of parts (part.go). A part has prose, and may have exhibits that are shown
-// beside it. The first six are players. A player is the only exhibit of its part, so diagrams and
+// beside it. The first seven are players. A player is the only exhibit of its part, so diagrams and
 // code then stand in the prose.
 //
 //	:::guide NAME … :::         a <klog-playground>, and a numbered list of the steps that drive
 //	                            it; package guide reads what they do
 //	:::golden FILE[#SECTION]    a <klog-demo> with the golden output as its content
+//	:::whole-demo               all of the demo that the page also shows section by section
 //	:::golden SCENARIO          a <klog-playground> that shows and replays a scenario's transcript
 //	:::playground NAME [wide]   a <klog-playground> for a preset or a scenario
 //	:::exercise PRESET … :::    a <klog-playground> with a task, feedback, hints and a solution

@@ -135,11 +135,28 @@ func (l *layout) goldenOutput(n *markdown.Directive) block {
 	}
 	l.Interactive = true
 	b := block{kind: player,
-		html: l.execute("demo", fields{"Demo": g.Name, "Only": only, "Sections": shown})}
+		html: l.execute("demo", fields{"Demo": g.Name, "Only": only, "Sections": shown,
+			"IsRepeat": false})}
 	if !hasSection {
 		b.footnote = l.execute("native", g.command(l.Lang))
 	}
 	return b
+}
+
+// wholeDemo renders ":::whole-demo": the demo that the page also shows section by section. The
+// anchors stay with those sections, and the output scrolls in a window.
+func (l *layout) wholeDemo(n *markdown.Directive) block {
+	if l.golden.text == "" {
+		l.errorf(n, `:::whole-demo needs "golden: FILE" in the front matter`)
+		return block{}
+	}
+	g := l.goldenByFile(l.golden)
+	if g == nil {
+		return block{}
+	}
+	return block{kind: player, footnote: l.execute("native", g.command(l.Lang)),
+		html: l.execute("demo", fields{"Demo": g.Name, "Only": "", "Sections": g.run.Sections,
+			"IsRepeat": true})}
 }
 
 // checkGoldenIsComplete checks that a page with "golden:" front matter shows every section.

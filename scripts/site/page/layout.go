@@ -50,12 +50,7 @@ func (l *layout) block(n ast.Node) {
 			return
 		}
 	case *ast.Heading:
-		id := markdown.HeadingID(n)
-		l.addToOutline(n, "heading #"+id)
-		if n.Level == 2 {
-			l.section = l.sectionByID(id)
-		}
-		l.add(n, block{level: n.Level, html: l.html(n), folds: n.Level == 2 && l.count["deeper"] > 0})
+		l.heading(n)
 		return
 	case *east.Table:
 		l.addToOutline(n, "a table")
@@ -63,9 +58,21 @@ func (l *layout) block(n ast.Node) {
 	l.add(n, block{html: l.html(n), isParagraph: n.Kind() == ast.KindParagraph})
 }
 
+func (l *layout) heading(n *ast.Heading) {
+	id := markdown.HeadingID(n)
+	l.addToOutline(n, "heading #"+id)
+	b := block{level: n.Level, html: l.html(n)}
+	if n.Level == 2 {
+		l.section = l.sectionByID(id)
+		b.section, b.folds = l.section, l.count["deeper"] > 0
+	}
+	l.add(n, b)
+}
+
 // oncePerPage lists the directives that take no argument, and that a page may have only once.
 var oncePerPage = []string{
 	"inspector", "audit", "key", "http", "references", "glossary", "deeper", "incidents",
+	"whole-demo",
 }
 
 func (l *layout) directive(n *markdown.Directive) {
@@ -84,6 +91,8 @@ func (l *layout) directive(n *markdown.Directive) {
 	switch n.Name {
 	case "golden":
 		l.add(n, l.goldenOutput(n))
+	case "whole-demo":
+		l.add(n, l.wholeDemo(n))
 	case "playground":
 		l.add(n, l.playground(n))
 	case "guide":

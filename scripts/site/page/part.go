@@ -13,7 +13,8 @@ type block struct {
 	isParagraph bool
 	isProgram   bool // "In your code"
 	wide        bool
-	folds       bool // an h2 after ":::deeper"
+	folds       bool     // an h2 after ":::deeper"
+	section     *section // of an h2
 
 	steps, footnote template.HTML // of a player, which stand in the prose
 }
@@ -32,6 +33,7 @@ const (
 type part struct {
 	Prose, Exhibits, Steps, After template.HTML
 	Summary                       template.HTML // its h2, if that folds the section
+	Section                       *section      // the one that it begins, if any
 	Program                       template.HTML // "In your code", if that ends a part with steps
 
 	level           int // of the h1 or h2 that it starts with; 0 for neither
@@ -109,7 +111,7 @@ func introduction(between []block) int {
 func newPart(blocks []block) *part {
 	p := &part{hasPlayer: slices.ContainsFunc(blocks, func(b block) bool { return b.kind == player })}
 	if blocks[0].level <= 2 {
-		p.level = blocks[0].level
+		p.level, p.Section = blocks[0].level, blocks[0].section
 	}
 	for i, b := range blocks {
 		p.wide = p.wide || b.wide

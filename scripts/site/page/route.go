@@ -3,8 +3,6 @@ package page
 import (
 	"html/template"
 	"slices"
-	"strconv"
-	"strings"
 
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/source"
@@ -53,17 +51,13 @@ func (d *document) RoutePlace() string {
 	return d.T("page.route.place", "part", d.partTitle(p), "number", at+1, "all", len(p.lessons))
 }
 
-// crumb renders the line above a lesson's title. A chapter's name begins with its number, which
-// golden output cites.
+// crumb renders the line above a lesson's title.
 func (d *document) crumb() template.HTML {
 	p, at := d.partOf(d.Name)
 	if p == nil {
 		return ""
 	}
-	prefix, _, _ := strings.Cut(d.Name, "-")
-	chapter, _ := strconv.Atoi(prefix) // 0 if it has none
-	return d.execute("crumb", fields{"Place": d.RoutePlace(), "Lessons": p.lessons, "At": at,
-		"Chapter": chapter})
+	return d.execute("crumb", fields{"Place": d.RoutePlace(), "Lessons": p.lessons, "At": at})
 }
 
 // routeMap renders ":::route": a card for each lesson. js/route.js adds the reader's progress.

@@ -37,7 +37,7 @@ func TestTheCardsTheMenuAndNextFollowTheRoute_CI(t *testing.T) {
 		`The log</span> <em class="route-flag">start here</em>`, `>Partitions and keys</span></a>`,
 		`<span>Next · Basics, lesson 1 of 5</span>`)
 	wants(t, string(pages["en/09-partitions.html"]), `<div class="crumb">Basics, lesson 2 of 5`,
-		`<i data-pip="09-partitions" class="is-current">`, `<small>ch. 9</small>`, `<h1`, ` goal="`,
+		`<i data-pip="09-partitions" class="is-current">`, `<h1`, ` goal="`,
 		`<a class="onward" href="05-offsets.html">`, `Going deeper</h2>`)
 }
 

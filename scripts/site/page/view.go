@@ -93,7 +93,8 @@ func (e *edition) view(name string, other *edition) *pageView {
 	if index+1 < len(sequence) {
 		v.Next = e.pages[sequence[index+1]]
 	}
-	if index > 0 && len(d.sections) >= minContents {
+	// A lesson is read in order, and the titles of its folds list the rest.
+	if index > 0 && d.RoutePlace() == "" && len(d.sections) >= minContents {
 		v.Contents = d.sections
 	}
 	for _, name := range shortcuts {
