@@ -6,7 +6,7 @@ import { h } from "./dom.js";
 
 /**
  * Keeps a spacer as high as the box before it. Beside guided steps on a phone, that box spans
- * the whole section so that it can stick, and the spacer holds its place.
+ * the steps too so that it can stick, and the spacer holds its place.
  * @param {HTMLElement} spacer
  */
 function matchPrevious(spacer) {
@@ -16,6 +16,17 @@ function matchPrevious(spacer) {
   });
   queueMicrotask(() => spacer.previousElementSibling
     && observer.observe(spacer.previousElementSibling));
+}
+
+/**
+ * Brings the picture into the window with a control that Tab has reached. The browser would show
+ * only the control, where the feedback may cover it.
+ * @param {{ key: string, target: Element, currentTarget: Element }} event
+ */
+function revealPlayer({ key, target, currentTarget: box }) {
+  if (key !== "Tab" || !box.querySelector(":scope > :is(.controls, .of-goal)")) return;
+  box.scrollIntoView({ block: "nearest" });
+  target.scrollIntoView({ block: "nearest" });
 }
 
 /**
@@ -29,7 +40,7 @@ function matchPrevious(spacer) {
  */
 export function frame({ head, player, lanes, details, state = "", isBesideSteps }) {
   return h("div", { class: `boxes ${state}${isBesideSteps ? " beside-steps" : ""}` }, head,
-    player && h("div", { class: "player-box" }, player),
+    player && h("div", { class: "player-box", onkeyup: revealPlayer }, player),
     isBesideSteps && h("div", { class: "spacer", mount: matchPrevious }),
     lanes && h("div", { class: "lanes-box" }, lanes),
     h("div", { class: "details" }, details));
