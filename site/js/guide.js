@@ -59,6 +59,7 @@ export function enableGuide(list, { t, progress }) {
 
   function update() {
     render(list, [stepItems(t, guide, downloaded), sliderItem(t, guide, downloaded)]);
+    list.toggleAttribute("data-unstarted", guide.isUnstarted);
     if (answer && guide.isAnswered) answer.open = true;
   }
 

@@ -55,6 +55,11 @@ function revealStage({ target }) {
     const isAsking = step.querySelector(".guess-skip")?.clientHeight;
     if (isAsking || coverOf(step)) show(step, "nearest");
     if (isAsking) return; // nothing plays yet
+    // The first step has gone back to its place, from the foot of a phone's first screen.
+    if (isUnderPicture(step) && step.getBoundingClientRect().bottom > window.innerHeight) {
+      scrollSmoothlyBy(Math.max(0, stage.getBoundingClientRect().top));
+      return;
+    }
     uncoverChart(step);
     const { top, bottom, height } = stage.getBoundingClientRect();
     if (Math.max(-top, bottom - window.innerHeight) < height / 8) return;
@@ -77,6 +82,12 @@ function uncoverChart(step) {
   if (distance >= 1) scrollSmoothlyBy(-distance);
 }
 
+/** @param {Element} step */
+function isUnderPicture(step) {
+  const picture = playerOf(step)?.getBoundingClientRect();
+  return picture !== undefined && step.getBoundingClientRect().right > picture.left;
+}
+
 /** @param {number} top */
 function scrollSmoothlyBy(top) {
   const isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -85,7 +96,8 @@ function scrollSmoothlyBy(top) {
 
 /**
  * Scrolls to the step after a pressed one, and to the question that it unfolds. The pressed
- * step itself stays in view, and a reader who has scrolled since is left alone.
+ * step may go under the picture, which has its note too, unless it has the keyboard's focus. A
+ * reader who has scrolled since is left alone.
  * @param {HTMLElement} list
  */
 function followSteps(list) {
@@ -100,10 +112,13 @@ function followSteps(list) {
   new ResizeObserver(() => {
     if (pressed) uncoverChart(pressed); // its question may have folded
     const player = playerOf(list);
-    if (!player || !pressed?.querySelector("[data-status=done]")) return;
-    const [step, stage] = [pressed.getBoundingClientRect(), player.getBoundingClientRect()];
-    const { bottom } = (pressed.nextElementSibling ?? pressed).getBoundingClientRect();
-    const ceiling = step.right <= stage.left ? Math.max(stage.top, 0) : stage.height;
+    if (!player || !pressed) return;
+    const isDone = pressed.querySelector("[data-status=done]") !== null;
+    const wanted = isDone ? pressed.nextElementSibling ?? pressed : pressed;
+    const kept = pressed.querySelector(":focus-visible") ? pressed : wanted;
+    const [step, stage] = [kept.getBoundingClientRect(), player.getBoundingClientRect()];
+    const { bottom } = wanted.getBoundingClientRect();
+    const ceiling = isUnderPicture(kept) ? stage.height : Math.max(stage.top, 0);
     const top = Math.min(bottom + MARGIN - window.innerHeight, step.top - MARGIN - ceiling);
     if (top > 0 && stage.top >= 0 && stage.top < window.innerHeight) scrollSmoothlyBy(top);
   }).observe(list);

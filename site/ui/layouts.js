@@ -5,23 +5,25 @@
  * @typedef {object} Layout
  * @property {"embed" | "lesson" | "slide" | "window"} frame how the widget arranges its parts
  * @property {boolean} isSimplified the picture leaves out what the story is not about
- * @property {boolean} hasCaptions an author's notes stand under the picture, and not in the steps
+ * @property {boolean} hasCaptions an author's notes are the sentence under the picture
+ * @property {boolean} defersControls a story's transport and slider show only once they are of use
  * @property {boolean} isFitted it fills a box of a fixed height, and shows one step at a time
  * @property {"full" | "compact" | "row" | "bare"} transport in Kafka mode: all charts, one chart,
  *   one row whose details are behind "Timeline", or one chart without any buttons
  */
 
 /** @type {Layout} */
-const EMBED =
-  { frame: "embed", isSimplified: false, hasCaptions: false, isFitted: false, transport: "full" };
+const EMBED = { frame: "embed", isSimplified: false, hasCaptions: false, defersControls: false,
+  isFitted: false, transport: "full" };
 /** @type {Layout} */
 const LESSON =
-  { frame: "lesson", isSimplified: true, hasCaptions: true, isFitted: false, transport: "row" };
+  { ...EMBED, frame: "lesson", isSimplified: true, hasCaptions: true, transport: "row" };
 
 /** @satisfies {Record<string, Layout>} */
 export const LAYOUTS = {
   embed: EMBED,
   embedWithSteps: { ...EMBED, transport: "compact" },
+  course: { ...LESSON, defersControls: true },
   lesson: LESSON,
   showcase: { ...LESSON, transport: "bare" },
   slide: { ...EMBED, frame: "slide", isFitted: true, transport: "compact" },
@@ -45,6 +47,7 @@ export function chooseLayout(host, { hasStage = true, hasSteps = false } = {}) {
   if (!hasStage) return LAYOUTS.embed;
   if (host.present) return LAYOUTS.slide;
   if (placement === "window") return LAYOUTS.window;
-  if (placement !== "" || host.layout === "lesson") return LAYOUTS.lesson;
+  if (placement !== "") return LAYOUTS.course;
+  if (host.layout === "lesson") return LAYOUTS.lesson;
   return hasSteps ? LAYOUTS.embedWithSteps : LAYOUTS.embed;
 }

@@ -39,6 +39,8 @@ const isAfter = (node, other) =>
   other.compareDocumentPosition(node) === node.DOCUMENT_POSITION_FOLLOWING;
 
 export class LessonFrame {
+  #hasPlayed = false;
+
   /**
    * @param {Translate} t
    * @param {Context} context
@@ -63,7 +65,18 @@ export class LessonFrame {
   }
 
   /**
-   * Returns the player in two parts, because on a phone only the first sticks to the window.
+   * Reports whether a story has had nothing to replay so far. Going back to its start must not
+   * take away the button that the reader has just pressed.
+   * @type {(player: Player, options: ViewOptions) => boolean}
+   */
+  #awaitsFirstPress({ layout, playhead, limits }, { prompt }) {
+    this.#hasPlayed ||= playhead.target > limits.first;
+    return layout.defersControls && Boolean(prompt) && !this.#hasPlayed;
+  }
+
+  /**
+   * Returns the player in two parts, because on a phone only the first sticks to the window, and
+   * the classes of the frame around them.
    * @param {Player} player
    * @param {ViewOptions} options
    * @param {Panels} panels
@@ -80,6 +93,7 @@ export class LessonFrame {
     ];
     const content = panel && panels[panel];
     return {
+      state: this.#awaitsFirstPress(player, options) ? "lesson unstarted" : "lesson",
       scene: player.box(stage.view(), sentence.view()),
       transport: h("div", { class: "lesson-transport" },
         player.box(player.transport.view(buttons), kafkaNotes.view()),

@@ -224,7 +224,7 @@ export class Demo {
       h("div", { class: "printed-head" }, h("b", null, t("lesson.golden")), context.controls()),
       this.outputView(output), this.tabsView());
     return frame({ player: boxes?.scene, lanes: boxes?.transport,
-      details: [golden, !boxes && tools()], state: "demo lesson" });
+      details: [golden, !boxes && tools()], state: `demo ${boxes?.state ?? "lesson"}` });
   }
 
   /**
@@ -263,7 +263,8 @@ export class Demo {
       : sectionsView(t, output, context.lang);
     return [output.difference && differenceView(t, output.difference),
       h("div", { part: "output", class: "output", role: "group", "aria-label": t("demo.output"),
-        lang: tab, translate: "no", key: this.runs }, text)];
+        lang: tab, translate: "no", key: this.runs,
+        tabindex: this.host.hasAttribute("data-scrolls") && 0 }, text)];
   }
 
   /**

@@ -103,7 +103,8 @@ export class DemoStory {
    */
   lessonView(context, tools) {
     this.lesson ??= new LessonFrame(this.t, context);
-    return this.lesson.view(this.player, { range: this.range }, { tools });
+    const options = { range: this.range, prompt: this.t("lesson.press-run") };
+    return this.lesson.view(this.player, options, { tools });
   }
 
   lanesView() {

@@ -91,6 +91,17 @@ export function captionsOf(t, guide) {
 }
 
 /**
+ * Names the step with which the run on the stage begins.
+ * @param {Translate} t
+ * @param {Guide} guide
+ */
+export function promptOf(t, { plan, words, target }) {
+  const first = plan.tracks.find(({ script }) => script === target?.session.shown?.script)?.first;
+  const index = first ?? 0;
+  return t("lesson.press-step", { number: index + 1, label: plain(words[index]?.label ?? []) });
+}
+
+/**
  * Returns the longest sentence that a guide can show, so that its box never has to grow.
  * @param {Translate} t
  * @param {Guide | null} guide

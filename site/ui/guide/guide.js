@@ -36,6 +36,7 @@ import { Slider } from "./slider.js";
  * @property {boolean} isOn of a switch
  * @property {boolean} isAsking its question shows
  * @property {boolean} wasAsked the reader has seen its question on this visit
+ * @property {boolean} wasFinished it has been done on this visit, wherever the playhead is now
  * @property {number | null} choice
  * @property {Outcome | undefined} outcome
  */
@@ -63,6 +64,8 @@ export class Guide {
   /** Where the steps stay while the slider, which plays none of them, has the player. */
   #beforeSlider = placeOf(null, []);
   #stepsFinished = 0;
+  /** @type {Set<number>} */
+  #finished = new Set();
 
   /**
    * @param {Plan} plan
@@ -103,7 +106,13 @@ export class Guide {
       return this.words[i]?.choices[choice ?? SKIPPED] ? choice : null;
     });
     this.answers = [...this.choices];
+    this.#finished.clear();
     this.outcomes = this.choices.map((choice) => choice === null ? undefined : UNSEEN);
+  }
+
+  /** No step has begun on this visit. */
+  get isUnstarted() {
+    return this.begun === 0 && this.#finished.size === 0;
   }
 
   /** The last guess has played, or without one the last step. */
@@ -226,12 +235,13 @@ export class Guide {
       const status = i < first + passed ? "done" : i > first + passed ? "later" : current;
       const [words, choice = null] = [/** @type {StepWords} */ (this.words[i]), this.choices[i]];
       if (status === "done") {
+        this.#finished.add(i);
         this.outcomes[i] = this.outcomeOf(i, track) ?? this.outcomes[i] ?? UNSEEN;
       } else if (step.guess && choice === null) this.outcomes[i] = undefined; // it is asked again
       const outcome = this.outcomes[i];
       const isDue = status === "next" && (!this.isPresented || this.posed === i);
       return { step, words, status, choice, outcome, wasAsked: this.asked.has(i),
-        labels: words.choices.map(plain),
+        wasFinished: this.#finished.has(i), labels: words.choices.map(plain),
         isOn: Boolean(step.wasOn) !== isFlipped(this.plan, i, track),
         isAsking: Boolean(step.guess) && !outcome && (isDue || choice !== null) };
     });

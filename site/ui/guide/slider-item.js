@@ -13,8 +13,8 @@ import { plain } from "./guide.js";
 const withUnit = ({ words }, value) => `${value} ${words.unit}`.trim();
 
 /**
- * Returns null for a guide without a slider. While a guess is open the slider is locked, because
- * its picture would give the answer away.
+ * Returns null for a guide without a slider. Its picture would give answers away, so in the course
+ * it waits for the last step, and elsewhere it is locked while a guess is open.
  * @param {Translate} t
  * @param {Guide} guide
  * @param {string} [progress] of the download
@@ -23,17 +23,20 @@ export function sliderItem(t, guide, progress = "") {
   const { slider, target, isAuthors } = guide;
   if (!slider) return null;
   const { values } = slider.plan;
-  const isLocked = guide.hasOpenGuess;
   const isCurrent = slider.chosen !== undefined
     || guide.states().every(({ status }) => status === "done");
+  // The course's list is drawn before its playground is there.
+  const isWaiting = !isCurrent && (target?.player.layout.defersControls ?? !isAuthors);
+  const isLocked = !isWaiting && guide.hasOpenGuess;
   const isNoteInPlayer = target?.player.layout.hasCaptions;
   const writing = isAuthors && target && sliderWriting(target.context.host);
   const lang = target?.context.lang;
   const widest = `${withUnit(slider, values.at(-1)).length}ch`;
   const hint = isLocked ? t("slider.locked") : t("slider.drag");
   const status = slider.isLoading && `${t("guide.loading")} ${progress}`;
+  const classes = isWaiting ? "guide-slider is-waiting" : "guide-slider";
 
-  return h("li", { "class": "guide-slider", "data-current": isCurrent, ...writing },
+  return h("li", { "class": classes, "data-current": isCurrent, ...writing },
     h("div", { class: "slider-head" },
       h("span", { class: "slider-title" },
         h("span", { class: "guide-label" }, slider.words.label), " ",
@@ -43,7 +46,9 @@ export function sliderItem(t, guide, progress = "") {
       h("span", { "aria-hidden": true }, withUnit(slider, values[0])),
       rangeInput(slider, isLocked),
       h("span", { "aria-hidden": true }, withUnit(slider, values.at(-1))),
-      isLocked && unlockButton(t, slider, lang)),
+      isLocked && unlockButton(t, slider, lang),
+      isWaiting && h("span", { class: "slider-turn" },
+        t("slider.waiting", { number: guide.plan.steps.length }))),
     !isNoteInPlayer && h("div", { "class": "slider-note", "aria-live": "polite" }, slider.note),
     // An author's handout keeps its answers back, while the course prints all of them.
     !(isLocked && isAuthors) && paperNotes(slider));

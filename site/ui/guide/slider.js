@@ -45,8 +45,6 @@ export class Slider {
       return { value, script, firstLine: opening.split("\n").length };
     });
     this.#ends = new SliderEnds(this.stops.map(({ script }) => script));
-    /** @private @type {number | null} a value that was chosen before the playground had loaded */
-    this.pending = null;
   }
 
   /** @param {string | undefined} script */
@@ -71,13 +69,13 @@ export class Slider {
 
   /** Where the thumb is. */
   get value() {
-    return this.pending ?? this.chosen?.value ?? this.plan.value;
+    return this.chosen?.value ?? this.plan.value;
   }
 
   /** The reader has chosen a value, and the engine has yet to start. */
   get isLoading() {
     const context = this.guide.target?.context;
-    if (!context || !this.chosen) return this.pending !== null;
+    if (!context || !this.chosen) return false;
     return context.controller.isBusy && !context.runningEngine();
   }
 
@@ -124,18 +122,8 @@ export class Slider {
     const stop = this.stops.find((each) => each.value === value);
     if (!stop) return;
     guide.skipGuesses();
-    if (guide.target) {
-      this.pending = null;
-      guide.target.session.showGuided(stop.script,
-        { fromLine: stop.firstLine, isInstant: true, key, open });
-    } else {
-      this.pending = value;
-    }
+    guide.target?.session.showGuided(stop.script,
+      { fromLine: stop.firstLine, isInstant: true, key, open });
     guide.onChange();
-  }
-
-  /** Follows a drag that came before the playground had loaded. */
-  resume() {
-    if (this.pending !== null) this.move(this.pending);
   }
 }

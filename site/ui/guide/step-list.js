@@ -35,48 +35,37 @@ export function stepItems(t, guide, progress) {
   const { latest } = guide;
   const unanswered = states.findIndex(({ step, outcome }) => step.guess && !outcome);
   // The course's list is drawn before its playground is there.
-  const isFolded = guide.target?.player.layout.hasCaptions ?? true;
+  const isLesson = guide.target?.player.layout.hasCaptions ?? true;
   return states.map((state, index) => {
-    const { words: { intro }, step: { guess }, status, isAsking, writing } = state;
-    const look = isAsking ? "asking" : guess && index === latest && !isFolded ? "latest" : status;
+    const { words: { intro }, step: { guess }, status, isAsking, wasFinished, writing } = state;
+    const look = isAsking ? "asking" : guess && index === latest && !isLesson ? "latest" : status;
     const awaitsAnswer = unanswered >= 0 && index >= unanswered;
-    return h("li", { "class": isFolded ? `is-${look} is-folded` : `is-${look}`,
+    return h("li", { "class": isLesson ? `is-${look} is-row` : `is-${look}`,
       "data-awaits-answer": awaitsAnswer, ...writing?.step },
     stepButton(t, guide, index, state, progress),
-    intro.length > 0 && noteView(!awaitsAnswer && !isFolded, intro),
+    intro.length > 0 && noteView(isLesson ? wasFinished : !awaitsAnswer, intro),
     guess && guessView(t, guide, index, state),
-    isFolded ? foldedOutcome(t, guide, index, state, index === latest)
-      : outcomeView(t, guide, index, state));
+    outcomeView(t, guide, index, state, isLesson));
   });
 }
 
 /**
- * What a step came to, under its button.
- * @type {(t: Translate, guide: Guide, index: number, state: Item) => Child}
+ * What a step came to, under its button. A lesson opens with bare steps on every visit, and its
+ * player announces each note.
+ * @type {(t: Translate, guide: Guide, index: number, state: Item, isLesson: boolean) => Child}
  */
-function outcomeView(t, guide, index, state) {
-  const { words: { note }, step: { guess }, outcome, wasAsked, writing } = state;
+function outcomeView(t, guide, index, state, isLesson) {
+  const { words: { intro, note }, step: { guess }, outcome, wasAsked, wasFinished } = state;
   if (!guess && note.length === 0) {
-    return outcome?.sentence
-      && h("p", { class: "guide-note guide-sentence", ...writing?.ours }, outcome.sentence);
+    const isToldByIntro = isLesson && intro.length > 0;
+    return !isToldByIntro && outcome?.sentence
+      && h("p", { class: "guide-note guide-sentence", ...state.writing?.ours }, outcome.sentence);
   }
-  return h("div", { "aria-live": "polite" }, noteView(Boolean(outcome),
+  const isShown = Boolean(outcome) && (wasFinished || !isLesson);
+  return h("div", { "aria-live": isLesson ? null : "polite" }, noteView(isShown,
     guess && !wasAsked && recapView(t, guide, index, state),
     outcome?.isSwitched && h("i", { class: "guide-before" }, t("guide.before"), " "),
     guess && verdict(t, state, guess.right), note));
-}
-
-/**
- * In a lesson the note is under the picture, and the list keeps it for find-in-page and paper. A
- * question that was not asked on this visit shows while its step is the latest.
- * @type {(t: Translate, guide: Guide, index: number, state: Item, isLatest: boolean) => Child}
- */
-function foldedOutcome(t, guide, index, state, isLatest) {
-  const { words: { note }, step: { guess }, wasAsked } = state;
-  const answer = guess && verdict(t, state, guess.right);
-  return h("div", null, noteView(false, answer, note),
-    guess && isLatest && !wasAsked
-      && h("div", { class: "guide-note guide-recap" }, recapView(t, guide, index, state), answer));
 }
 
 /** @type {(isShown: boolean, ...words: Child[]) => Child} */

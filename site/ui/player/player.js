@@ -45,6 +45,7 @@ import { tracksOf } from "./tracks.js";
  * @property {Child} [extra] ends the transport
  * @property {Child} [poster] stands in for the picture until there is a story
  * @property {Child} [empty] stands on the stage, or under the poster, until there is a story
+ * @property {string} [prompt] names the button, outside the player, that starts the story
  * @property {string} [longestCaption] the sentence's box has room for this text
  */
 
@@ -158,6 +159,11 @@ export class Player {
 
   get notice() {
     return this.#notice;
+  }
+
+  /** The sentence before the first event. */
+  get prompt() {
+    return this.#options.prompt || this.t("player.ready");
   }
 
   /** Counts events: 7.4 is 40 % into the 8th. */

@@ -38,13 +38,14 @@ export const sentenceOf = (t, { event: { text }, sends }) =>
  * Returns the sentence, and the word at its start that is ringed.
  * @param {Player} player
  */
-export function narration({ t, notice, account, recording, playhead: { told, count }, limits }) {
+export function narration(player) {
+  const { t, notice, account, recording, playhead: { told, count }, limits } = player;
   if (notice || !recording) return { mark: "", text: notice };
   if (account) {
     const { name, text } = account;
     return { mark: name, text: text.startsWith(name) ? text.slice(name.length) : ` ${text}` };
   }
-  if (count <= limits.first) return { mark: "", text: t("player.ready") };
+  if (count <= limits.first) return { mark: "", text: player.prompt };
   return { mark: "", text: told ? sentenceOf(t, told) : "" };
 }
 

@@ -1,7 +1,7 @@
 // Arranges a playground as a lesson: one large picture, its sentence, and the golden output.
 
 import { frame } from "../frame.js";
-import { longestCaption } from "../guide/captions.js";
+import { longestCaption, promptOf } from "../guide/captions.js";
 import { LessonFrame } from "../lesson-frame.js";
 
 /** @import { Panels } from "./panels.js" */
@@ -24,10 +24,10 @@ export class LessonLayout {
     const isVerdictNear = hasGuide || isExercise;
     // Beside steps, the free controls are with the script. Otherwise they are the way to play.
     const hidesControls = hasGuide && !isExercise;
-    const { scene, transport } = this.#playerView(hidesControls);
+    const { scene, transport, state: playerState } = this.#playerView(hidesControls);
     const steps = panels.steps();
     const sweeps = panels.sweeps();
-    const state = ["lesson", hidesControls && "guided", steps && "with-steps",
+    const state = [playerState, hidesControls && "guided", steps && "with-steps",
       panels.shows("batch") && "with-batch", sweeps.some(Boolean) && "with-sweep",
       check.shown && "checking"];
     return frame({
@@ -52,7 +52,8 @@ export class LessonLayout {
     const panels = this.#panels;
     const { hasScript, parts: { t, context, player, guide } } = panels;
     const controls = () => hidesControls && panels.controls();
-    const options = { ...panels.playerOptions(), longestCaption: longestCaption(t, guide) };
+    const options = { ...panels.playerOptions(), longestCaption: longestCaption(t, guide),
+      prompt: hidesControls && guide ? promptOf(t, guide) : "" };
     this.#frame ??= new LessonFrame(t, context);
     return this.#frame.view(player, options, {
       script: hasScript && (() => [controls(), panels.script()]),

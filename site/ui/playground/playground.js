@@ -114,7 +114,6 @@ export class Playground {
     this.#guide?.attach({ context, session: this.#session, player: this.#player });
     this.#reportLesson = lessonReporter(context.emit, () => this.#lessonResult());
     this.openLink();
-    this.#guide?.slider?.resume();
   }
 
   /** A chapter downloads the cluster view only when it is about to show a run. */
