@@ -113,6 +113,8 @@ function followSteps(list) {
     if (pressed) uncoverChart(pressed); // its question may have folded
     const player = playerOf(list);
     if (!player || !pressed) return;
+    // In a low window the picture does not stick, and would scroll away.
+    if (isUnderPicture(pressed) && getComputedStyle(player).position !== "sticky") return;
     const isDone = pressed.querySelector("[data-status=done]") !== null;
     const wanted = isDone ? pressed.nextElementSibling ?? pressed : pressed;
     const kept = pressed.querySelector(":focus-visible") ? pressed : wanted;

@@ -5,17 +5,19 @@ import { h } from "./dom.js";
 /** @import { Child } from "./dom.js" */
 
 /**
- * Keeps a spacer as high as the box before it. Beside guided steps on a phone, that box spans
- * the steps too so that it can stick, and the spacer holds its place.
+ * Keeps a spacer as high as the player. Beside guided steps on a phone, the player slides along a
+ * rail that spans the steps, and the spacer holds its place.
  * @param {HTMLElement} spacer
  */
-function matchPrevious(spacer) {
+function matchPlayer(spacer) {
   const observer = new ResizeObserver(([entry]) => {
     // eslint-disable-next-line no-restricted-properties -- a strict CSP allows the CSSOM
     spacer.style.height = `${entry?.borderBoxSize[0]?.blockSize}px`;
   });
-  queueMicrotask(() => spacer.previousElementSibling
-    && observer.observe(spacer.previousElementSibling));
+  queueMicrotask(() => {
+    const box = spacer.parentElement?.querySelector(".player-box");
+    if (box) observer.observe(box);
+  });
 }
 
 /**
@@ -39,9 +41,10 @@ function revealPlayer({ key, target, currentTarget: box }) {
  * @param {boolean} [boxes.isBesideSteps] the page has the element's guided steps
  */
 export function frame({ head, player, lanes, details, state = "", isBesideSteps }) {
+  const box = player && h("div", { class: "player-box", onkeyup: revealPlayer }, player);
   return h("div", { class: `boxes ${state}${isBesideSteps ? " beside-steps" : ""}` }, head,
-    player && h("div", { class: "player-box", onkeyup: revealPlayer }, player),
-    isBesideSteps && h("div", { class: "spacer", mount: matchPrevious }),
+    isBesideSteps ? h("div", { class: "rail" }, box) : box,
+    isBesideSteps && h("div", { class: "spacer", mount: matchPlayer }),
     lanes && h("div", { class: "lanes-box" }, lanes),
     h("div", { class: "details" }, details));
 }
