@@ -2,6 +2,7 @@ package page
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -21,6 +22,40 @@ func TestEachDeeperSectionIsAnOpenFold(t *testing.T) {
 	wants(t, string(pages["en/index.html"]), `<h2 id="a">`, `Going deeper</h2>`,
 		fold+`<span id="old"></span><h2 id="b">`, `</summary>`, `One.`, `<h3 id="c">`, `</details>`,
 		fold+`<h2 id="d">`, `Two.`, `</details>`)
+}
+
+func TestALessonEndsOnItsExercise_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	lessons := 0
+	for name, page := range renderSite(t) {
+		lesson, _, isLesson := strings.Cut(string(page), `<a class="onward"`)
+		if !isLesson {
+			continue
+		}
+		lessons++
+		if last := lesson[strings.LastIndex(lesson, "<h2"):]; !strings.Contains(last, ` goal="`) {
+			t.Errorf("%s: the last section has no exercise: %.60s", name, last)
+		}
+		if strings.Contains(lesson, `class="toc"`) {
+			t.Errorf("%s has a table of contents", name)
+		}
+	}
+	if lessons != 30 {
+		t.Errorf("found %d lessons, want 15 in each language", lessons)
+	}
+}
+
+func TestAFoldSaysWhetherItHasGoldenOutput_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	golden := regexp.MustCompile(`<klog-demo |<pre slot="expected"`)
+	for name, page := range renderSite(t) {
+		for _, fold := range strings.Split(string(page), `<details class="fold"`)[1:] {
+			title, body, _ := strings.Cut(fold, "</summary>")
+			if has := golden.MatchString(body); has != strings.Contains(title, ">Golden output<") {
+				t.Errorf("%s: golden output is %v under %s", name, has, title)
+			}
+		}
+	}
 }
 
 func TestAMisplacedDeeperIsReported_CI(t *testing.T) {

@@ -8,7 +8,7 @@ import { chromium as settings } from "../../playwright.config.js";
 import { serve } from "../support/server.js";
 import { auditTimes } from "./audit.js";
 import { firstEvidence, incidentPages, replayTimes } from "./incidents.js";
-import { lessons, phoneHeights } from "./lengths.js";
+import { lessonHeights, lessons } from "./lengths.js";
 import { lateFrames, pressTimes } from "./motion.js";
 import { scrollTo, timeClick, withColdPage } from "./probes.js";
 import { faultTimes, runningFrames } from "./running.js";
@@ -118,8 +118,13 @@ async function audit() {
 
 /** @returns {Promise<Row[]>} */
 async function lessonHeight() {
-  return [{ what: "the longest Thai lesson at 390 px", unit: "px",
-    values: [Math.max(...await phoneHeights(browser, site.url))] }];
+  const onPhone = await lessonHeights(browser, site.url, { width: 390, height: 844 });
+  const onLaptop = await lessonHeights(browser, site.url, { width: 1366, height: 768 });
+  return [
+    { what: "the longest Thai lesson at 390 px", unit: "px", values: [Math.max(...onPhone)] },
+    { what: "the longest Thai lesson at 1366 px", unit: "px", goal: 11_000,
+      values: [Math.max(...onLaptop)] },
+  ];
 }
 
 /** @returns {Promise<Row[]>} */

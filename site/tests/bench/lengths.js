@@ -10,12 +10,13 @@ export const lessons = JSON.parse(readFileSync(PAGES, "utf8"))
   .flatMap((/** @type {{ lessons?: string[] }} */ entry) => entry.lessons ?? []);
 
 /**
- * Returns the height of each Thai lesson on a phone, once its players are drawn.
+ * Returns the height of each Thai lesson, once its players are drawn.
  * @param {Browser} browser
  * @param {string} url of the site
+ * @param {{ width: number, height: number }} viewport
  */
-export async function phoneHeights(browser, url) {
-  const page = await browser.newPage({ viewport: { width: 390, height: 844 } });
+export async function lessonHeights(browser, url, viewport) {
+  const page = await browser.newPage({ viewport });
   const heights = [];
   for (const name of lessons) {
     await page.goto(`${url}${name}.html`, { waitUntil: "networkidle" });

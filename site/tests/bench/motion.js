@@ -87,6 +87,16 @@ function percentLate(frames) {
 }
 
 /**
+ * A chapter offers Play only once there is something to replay.
+ * @param {Locator} element
+ */
+async function rewindAfterRun(element) {
+  await buttonOf(element, "Run").click();
+  await element.locator("[part=status][data-state=same]").waitFor();
+  for (const key of ["End", "Home"]) await element.getByRole("slider").press(key);
+}
+
+/**
  * Plays a story with the CPU slowed four times. Returns the percentage of the display's frames
  * that were missed: of all, and without the pauses for reading, in which the stage stands still.
  * @param {Locator} element
@@ -95,6 +105,7 @@ function percentLate(frames) {
  */
 export async function lateFrames(element, name, ms) {
   await scrollTo(element);
+  if (name === "Play") await rewindAfterRun(element);
   const session = await element.page().context().newCDPSession(element.page());
   await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
   await buttonOf(element, name).click();

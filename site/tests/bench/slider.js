@@ -3,7 +3,7 @@
 /** @import { Page } from "@playwright/test" */
 
 /**
- * Opens the page's first slider, which starts the engine, and then moves it to each of its values.
+ * Plays the step before the page's first slider, and then moves the slider to each of its values.
  * Each move is timed until its run has been painted.
  * @param {Page} page a chapter
  * @returns {Promise<number[]>} in milliseconds
@@ -12,9 +12,11 @@ export async function sliderTimes(page) {
   const list = page.locator("ol.guide:has(.guide-slider)").first();
   const id = await list.getAttribute("data-player") ?? "";
   const input = list.getByRole("slider");
-  await input.scrollIntoViewIfNeeded();
-  if (await input.isDisabled()) await list.getByRole("button", { name: "Unlock" }).click();
-  else await input.click();
+  const lastStep = list.locator("> li:not(.guide-slider)").last();
+  await lastStep.locator("button.guide-step, [role=switch]").click();
+  const skip = lastStep.locator(".guess-skip");
+  if (await skip.count() > 0) await skip.dispatchEvent("click");
+  await input.click();
   await page.waitForFunction((player) =>
     Reflect.get(document.getElementById(player) ?? {}, "state") === "own", id);
 

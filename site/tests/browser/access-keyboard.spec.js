@@ -3,7 +3,7 @@
 
 import { expect } from "@playwright/test";
 
-import { chapterOn } from "../support/chapter.js";
+import { chapterOn, unfold } from "../support/chapter.js";
 import { identical, saveData, test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
@@ -64,6 +64,8 @@ test("the keyboard leads from the front page to the last question", async ({ pag
   await expect(page).toHaveURL(/03-produce\.html$/);
   const chapter = chapterOn(page, "th");
 
+  await tabTo(page, page.getByRole("button", { name: text("th", "route.open-all") }));
+  await page.keyboard.press("Enter");
   const { run, status } = chapter.section("offsets");
   await page.locator("klog-demo[section=offsets] .printed").waitFor();
   await tabTo(page, run);
@@ -82,6 +84,7 @@ test("the keyboard leads from the front page to the last question", async ({ pag
 test("a pinned player never covers what has the focus", async ({ page, site }) => {
   await saveData(page);
   await page.goto(`${site.url}en/03-produce.html`);
+  await unfold(page);
   const buttons = await page.getByRole("button", { name: "Run", exact: true })
     .or(page.locator("ol.guide > li:first-child button")).all();
   expect(buttons.length).toBeGreaterThan(6);
@@ -105,6 +108,7 @@ test("the focus stays in sight when its column grows taller than the window",
   async ({ page, site }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
     await page.goto(`${site.url}en/recovery.html`);
+    await unfold(page);
     const side = page.locator(".fold:has(#where-it-ends) .exhibits");
     const code = side.getByRole("group");
     await page.keyboard.press("Tab");

@@ -3,14 +3,19 @@
 
 import { expect } from "@playwright/test";
 
+import { unfold } from "../support/chapter.js";
 import { TEXT, faint } from "../support/inks.js";
 import { test } from "../support/seen.js";
 import { runDemos, settled, stepThrough } from "../support/use.js";
 
-/** Opens chapter 8, and returns its first player once that has its story. */
+/** Opens chapter 8, and returns its first player at the start of its story. */
 async function openFailover(page, site) {
   await page.goto(`${site.url}en/08-replication.html`);
   const player = page.locator("#playground-kill-leader");
+  await player.getByRole("button", { name: "Run", exact: true }).click();
+  await expect(player).toHaveJSProperty("state", "same");
+  await player.getByRole("slider").press("End");
+  await player.getByRole("slider").press("Home");
   await expect(player.getByRole("button", { name: "Play" })).toBeEnabled();
   return player;
 }
@@ -21,6 +26,7 @@ for (const [name, reader] of Object.entries({
   test(`a chapter can be read ${name}`, async ({ look, site }) => {
     const page = await look(reader);
     await page.goto(`${site.url}03-produce.html`);
+    await unfold(page);
     await settled(page);
     expect(await page.evaluate(faint, TEXT)).toEqual([]);
     const player = await openFailover(page, site);
@@ -54,6 +60,7 @@ test("with reduced motion, a message is only ever seen where it ends", async ({ 
 test("with reduced motion, nothing else is animated either", async ({ look, site }) => {
   const page = await look({ still: true });
   await page.goto(`${site.url}03-produce.html`);
+  await unfold(page);
   await page.evaluate(() => {
     // These events do not leave a shadow root.
     const roots = [...document.querySelectorAll("*")].flatMap(({ shadowRoot }) => shadowRoot ?? []);

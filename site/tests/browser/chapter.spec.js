@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { chapterOn, openChapter, sections } from "../support/chapter.js";
+import { chapterOn, openChapter, sections, unfold } from "../support/chapter.js";
 import { FILES, integrityOf, put, shared } from "../support/element.js";
 import { demoOn, identical, languages, test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
@@ -10,7 +10,7 @@ import { pattern, text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
 import { serve } from "../support/server.js";
 
-test("Run verifies its own section, which gets a check mark in the contents @smoke",
+test("Run verifies its own section, which gets a check mark @smoke",
   async ({ page, site }) => {
     const chapter = await openChapter({ page, site }, "th");
     for (const [i, [id, size]] of Object.entries(sections).entries()) {
@@ -19,19 +19,20 @@ test("Run verifies its own section, which gets a check mark in the contents @smo
       await expect(chapter.verified).toHaveCount(i);
       await run.click();
       await expect(status).toHaveText(identical("th", size));
-      await expect(page.locator(`.toc [data-sections~="produce#${id}"]`)).toContainText("✓");
+      await expect(page.locator(`[data-sections~="produce#${id}"]`)).toContainText("✓");
     }
   });
 
 test("a section with a demo and a scenario needs both for its check mark",
   async ({ page, site }) => {
     await page.goto(`${site.url}en/07-idem.html`);
+    await unfold(page);
     const { section, verified } = chapterOn(page, "en");
     await section("limits").run.click();
     await expect(section("limits").status).toHaveText(identical("en"));
     await expect(verified).toHaveCount(0);
     await guideOf(page, "golden-restart-narrows-window", "en").steps.first().click();
-    await expect(verified).toHaveAttribute("href", "#limits");
+    await expect(verified).toHaveAttribute("data-sections", /dedup#limits/);
   });
 
 test("a whole demo gets its check mark for the golden flags only", async ({ page, site }) => {

@@ -7,6 +7,7 @@ import {
   guessesOn, lessonsOn, openPlace, pagesWithGuesses, recordSolved, settingsLinkOn, storageOf,
   toJSON,
 } from "../support/compat.js";
+import { unfold } from "../support/chapter.js";
 import { built } from "../support/deploy.js";
 import { test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
@@ -37,6 +38,7 @@ if (recording) {
   test("@record answers to the new quizzes and predictions", async ({ page, site }) => {
     for (const { path, html } of pagesWith('class="quiz"').filter(({ lang }) => lang === "en")) {
       await page.goto(site.url + path);
+      await unfold(page);
       for (const [section, id] of html.matchAll(/<section class="quiz" id="(.+?)".+?<\/ol>/gs)) {
         if (!isNewQuestion(path, id)) continue;
         const quiz = page.locator(`#${id}`);

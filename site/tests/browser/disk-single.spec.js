@@ -295,7 +295,7 @@ test("what was done is known on the other pages, where nothing can be stored too
       const demo = demoOn(page, "en", "produce");
       const footer = page.getByRole("contentinfo");
       const storage = isForbidden ? "progress.not-stored" : "progress.stored";
-      const marks = page.locator(".toc .verified");
+      const marks = page.locator(".verified");
       await expect(footer).toContainText(text("en", storage));
       await demo.run.click();
       await expect(demo.status).toHaveText(identical("en", sizes.produce));

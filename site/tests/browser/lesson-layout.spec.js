@@ -24,7 +24,7 @@ test("a step's note is the announced sentence, and a finished step leads back to
       await steps.nth(index).click();
       await expect(sentence).toHaveText(await note(index).textContent());
       await expect(sentence).toHaveAttribute("aria-live", "polite");
-      await expect(note(index)).toBeHidden();
+      await expect(note(index)).toBeVisible();
     }
     await expect(element.locator(".clock")).toHaveCount(0); // no time passes in this story
   });
@@ -48,11 +48,12 @@ test("the first step is the first button after the header", async ({ page, site 
 
 test("Timeline opens under an unchanged picture, and is remembered @smoke",
   async ({ page, site }) => {
-    const { element, stage, button } = await open({ page, site });
+    const { element, stage, steps, button } = await open({ page, site });
     const lanes = element.locator(".lanes svg");
     await stage.locator("svg").first().waitFor();
     const before = await stage.boundingBox();
     expect(before.height).toBeGreaterThanOrEqual(400);
+    await steps.first().click();
     await expect(lanes).toHaveCount(0);
     await button("lesson.timeline").click();
     await expect(lanes).toBeVisible();
@@ -90,6 +91,7 @@ test("an author chooses the layout with one attribute @smoke", async ({ page, si
     </klog-playground>`);
   await element.getByRole("button", { name: "Order tea" }).click();
   await expect(sentence).toHaveText("The log has one record.");
+  await expect(element.locator(".guide-note")).toBeVisible();
   await expect(element.locator(".lanes")).toHaveCount(0);
   await element.evaluate((host) => host.toggleAttribute("timeline"));
   await expect(element.locator(".lanes svg")).toBeVisible();

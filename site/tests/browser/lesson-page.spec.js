@@ -19,7 +19,7 @@ async function open({ page, site }, viewport, path = "09-partitions.html") {
     steps: guide.locator(".guide-step"), button: (name) => player.getByRole("button", { name }) };
 }
 
-test("on a phone a deeper section opens for a link and for print, and stays open after a reload",
+test("a deeper section opens for a link and for print, and stays open after a reload",
   async ({ page, site }) => {
     await open({ page, site }, PHONE);
     const [folds, opened] = [page.locator("main > .fold"), page.locator("main > .fold[open]")];
@@ -29,8 +29,9 @@ test("on a phone a deeper section opens for a link and for print, and stays open
     await page.emulateMedia({ media: "screen" });
     await expect(opened).toHaveCount(0);
 
-    await page.locator(".toc summary").press("Enter");
-    await page.locator(".toc a").last().press("Enter");
+    const answer = page.locator(".answer:has(.source)").first();
+    await answer.evaluate((details) => details.toggleAttribute("open", true));
+    await answer.locator(".source a").first().press("Enter");
     await expect(page.locator(".references")).toBeInViewport();
     const id = await folds.first().locator("h2").getAttribute("id");
     await page.goto(`${site.url}en/09-partitions.html#${id}`);
@@ -77,7 +78,10 @@ test("a switch takes the golden output's badge away", async ({ page, site }) => 
 
 test("a phone has the player, the steps, the explanation and then a few lines of output",
   async ({ page, site }) => {
-    const { player, guide, lines, button } = await open({ page, site }, PHONE);
+    const { player, guide, steps, lines, button } = await open({ page, site }, PHONE);
+    await steps.first().click();
+    await expect(steps.first()).toHaveAttribute("data-status", "done");
+    await page.evaluate(() => scrollTo(0, 0));
     const boxes = await Promise.all([player.locator(".player-box"),
       player.locator(".lesson-transport"), guide,
       page.locator(".after").first(), player.locator(".transcript")].map((e) => e.boundingBox()));
@@ -103,7 +107,8 @@ for (const [width, height] of [[683, 384], [455, 360]]) {
 }
 
 test("the lanes stay below a tall stage, which grows at 1920 px", async ({ page, site }) => {
-  const { player, stage, button } = await open({ page, site }, LAPTOP, "10-groups.html");
+  const { player, stage, steps, button } = await open({ page, site }, LAPTOP, "10-groups.html");
+  await steps.first().click();
   await button(text("en", "lesson.timeline")).click();
   await page.evaluate(() => scrollTo(0, 150));
   const above = await player.locator(".player-box").boundingBox();

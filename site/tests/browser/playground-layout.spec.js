@@ -51,15 +51,14 @@ test("on a phone the stage stays above the steps, and hides neither focus nor an
     const [above, below] = [await sentence.boundingBox(), await locator.boundingBox()];
     return below.y - above.y - above.height;
   };
-  await play.button("run.run").focus();
-  await expect(play.stage).toBeInViewport(WHOLE);
   await play.element.getByRole("button", { name: /^All \d+ lines/ }).press("Enter");
   expect(await play.output.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
 
+  await play.step("Send tea").click();
+  await expect(play.step("Send tea")).toHaveAttribute("data-status", "done");
   await play.step("A comes back").focus();
-  const labels = ["Send soup", "Unplug broker A, let broker B lead", "Send rice", "Broker B fetches",
-    "Send tea"];
-  for (const name of labels) {
+  await expect(play.stage).toBeInViewport(WHOLE);
+  for (const name of ["Send soup", "Unplug broker A", "Send rice", "Broker B fetches"]) {
     await page.keyboard.press("Shift+Tab");
     await expect(play.step(name)).toBeFocused();
     await expect.poll(() => gapTo(play.step(name))).toBeGreaterThanOrEqual(0);
@@ -88,8 +87,7 @@ for (const viewport of [DESKTOP, PHONE]) {
     await expect(steps).toBeVisible();
     const before = await steps.boundingBox();
     letGo();
-    await expect(page.getByRole("button", { name: "Unplug A", exact: true }).or(
-      page.getByRole("button", { name: "Faults of A" })).first()).toBeVisible();
+    await expect(page.locator(".canvas").first()).toBeVisible();
     expect(Math.abs((await steps.boundingBox()).y - before.y)).toBeLessThanOrEqual(2);
   });
 }

@@ -3,6 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { shareLink } from "../../ui/share-link.js";
+import { unfold } from "../support/chapter.js";
 import { download } from "../support/download.js";
 import { listen, test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
@@ -12,6 +13,7 @@ import { STUCK_FOR_A_WEEK } from "../support/scenarios.js";
 
 async function open({ page, site }, path, preset) {
   await page.goto(site.url + path);
+  await unfold(page);
   return playgroundOf(page.locator(`#playground-${preset}`), path.startsWith("en/") ? "en" : "th");
 }
 

@@ -22,7 +22,7 @@ async function work(chapter, lang) {
 
 async function expectWork({ verified, quiz, predict }, lang) {
   await verified.waitFor();
-  await expect(verified).toHaveAttribute("href", "#torn");
+  await expect(verified).toHaveAttribute("data-sections", "produce#torn-tail");
   await expect(quiz().radios.nth(1)).toBeChecked();
   await expect(quiz().status).not.toBeEmpty();
   await expect(predict().guess).toHaveValue(GUESS);
@@ -109,7 +109,7 @@ test("a section that differs loses its check mark", async ({ page, site }) => {
   await frame.run.click();
   await expect(frame.status).toHaveText(identical("en"));
   await page.reload();
-  await expect(chapter.verified).toHaveAttribute("href", "#route");
+  await expect(chapter.verified).toHaveAttribute("data-sections", "produce#frame");
 });
 
 test("copies of the site below /a/ and /a/b/ share nothing", async ({ page }) => {

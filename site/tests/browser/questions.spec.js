@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { chapterOn, openChapter } from "../support/chapter.js";
+import { chapterOn, openChapter, unfold } from "../support/chapter.js";
 import { identical, test } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { pagesWith } from "../support/pages.js";
@@ -18,6 +18,7 @@ async function* allQuestions({ page, site }, kind) {
   for (const { path, lang, html } of pagesWith(`<section class="${kind}"`)) {
     if (lang !== "th") continue;
     await page.goto(site.url + path);
+    await unfold(page);
     const count = html.split(`<section class="${kind}"`).length - 1;
     for (let i = 0; i < count; i++) yield chapterOn(page, lang)[kind](i);
   }

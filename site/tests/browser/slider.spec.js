@@ -76,10 +76,12 @@ test("the element explains a mistake in its slider", async ({ page, site }) => {
 test("in a chapter, Run returns from the slider to the golden output", async ({ page, site }) => {
   await page.goto(`${site.url}en/13-failures.html`);
   const id = await page.locator("ol:has(.guide-slider)").first().getAttribute("data-player");
-  const { element, list, status } = guideOf(page, id);
-  const slider = list.getByRole("slider");
+  const { element, list, steps, status, play } = guideOf(page, id);
+  const slider = list.locator("[type=range]");
   const start = await slider.inputValue();
-  await list.getByRole("button", UNLOCK).click();
+  await expect(steps).toHaveCount(3);
+  await play(2);
+  await expect(slider).toBeVisible();
   await slider.press("End");
   await expect(element).toHaveJSProperty("state", "own");
   await expect(element.locator(".sentence .caption").first()).toContainText("18 seconds");

@@ -7,7 +7,7 @@ import { text } from "./messages.js";
 export const sections = { "frame": "629", "header-v2": "805", "length-check": "434",
   "offsets": "634", "acks": "1,027", "torn-tail": "1,124" };
 
-/** Opens the sections that a narrow window folds. */
+/** Opens the sections of "Going deeper". */
 export const unfold = (page) => page.locator("details.fold").evaluateAll((folds) => {
   for (const fold of folds) fold.open = true;
 });
@@ -38,9 +38,8 @@ export function chapterOn(page, lang) {
         run: button(region, "predict.run"), status: region.getByRole("status"),
         answer: region.getByText(text(lang, "page.predictValue")).first() };
     },
-    /** The entries of the table of contents that have a check mark. */
-    verified: page.getByRole("navigation", { name: text(lang, "page.onThisPage") })
-      .getByRole("link", { name: `✓ ${text(lang, "progress.verified")}` }),
+    /** The sections that have a check mark. */
+    verified: page.locator("[data-sections]", { hasText: `✓ ${text(lang, "progress.verified")}` }),
     clear: button(page, "progress.clear"),
   };
 }

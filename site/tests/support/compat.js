@@ -1,5 +1,6 @@
 // What the browser tests of the releases' records share with the tests that write those records.
 
+import { unfold } from "./chapter.js";
 import { text } from "./messages.js";
 import { pagesWith } from "./pages.js";
 import { openLesson, playgroundOf } from "./playground.js";
@@ -36,6 +37,7 @@ export const lessonsOn = (page, mark = "") =>
 export async function openPlace({ page, site }, { path, html, selector }) {
   if (html) await openLesson({ page, site }, html);
   else await page.goto(site.url + path);
+  await unfold(page);
   const element = page.locator(selector);
   await element.scrollIntoViewIfNeeded();
   const play = playgroundOf(element, html || path.startsWith("en/") ? "en" : "th");

@@ -2,6 +2,7 @@
 
 import { expect } from "@playwright/test";
 
+import { unfold } from "./chapter.js";
 import { pattern, text } from "./messages.js";
 
 /** @param {import("@playwright/test").Locator} element */
@@ -70,6 +71,7 @@ export async function openStepMode(page, url) {
 
 /** Uses every playground of a page: runs its golden transcript or a button, and its sweep. */
 export async function usePlaygrounds(page, lang) {
+  await unfold(page);
   for (const element of await page.locator("klog-playground").all()) {
     const { button, status, alert } = playgroundOf(element, lang);
     const first = element.locator(".bar .action button[aria-disabled=false]:visible").first();

@@ -2,6 +2,7 @@
 
 import { expect } from "@playwright/test";
 
+import { unfold } from "./chapter.js";
 import { demoOf, identical } from "./fixture.js";
 import { useGuides } from "./guide.js";
 import { pattern, text } from "./messages.js";
@@ -24,6 +25,7 @@ async function forEach(all, act) {
  * @param {Lang} lang
  */
 export async function runDemos(page, lang) {
+  await unfold(page);
   await forEach(page.locator("klog-demo"), async (element) => {
     const { run, status } = demoOf(element, lang);
     await run.click();

@@ -1,0 +1,144 @@
+// A lesson from its first press to its end: one way forward, notes that stay, and the folds.
+
+import { expect } from "@playwright/test";
+
+import { demoOf, identical, sizes, test } from "../support/fixture.js";
+import { guideOf } from "../support/guide.js";
+import { text } from "../support/messages.js";
+import { pagesWith } from "../support/pages.js";
+import { openLesson, playgroundOf } from "../support/playground.js";
+import { SLIDER_LESSON } from "../support/slider.js";
+
+const PHONE = { width: 390, height: 664 };
+const LAPTOP = { width: 1366, height: 768 };
+const WHOLE = { ratio: 0.99 };
+const BASICS = ["primer", "09-partitions", "05-offsets", "10-groups", "04-fetch"];
+
+test.use({ reducedMotion: "reduce", viewport: LAPTOP });
+
+async function open({ page, site }, path = "en/primer.html") {
+  await page.goto(site.url + path);
+  const guide = guideOf(page, await page.locator("ol.guide").first().getAttribute("data-player"));
+  await guide.element.locator(".canvas").waitFor();
+  return { ...guide, stage: guide.element.locator("[part=picture]") };
+}
+
+/** Nothing lies over the middle of an element. */
+const expectUncovered = (locator) => expect.poll(() => locator.evaluate((target) => {
+  const { x, y, width, height } = target.getBoundingClientRect();
+  return target.contains(target.getRootNode().elementFromPoint(x + width / 2, y + height / 2));
+})).toBe(true);
+
+test("the transport and the slider show in their turn, and move nothing @smoke @firefox",
+  async ({ page, site }) => {
+    const { list, steps, sentence, timeline, button, play } = await open({ page, site });
+    const [slider, sliderRow] = [list.getByRole("slider"), list.locator(".guide-slider")];
+    const answer = page.locator(".answer > summary").first();
+    await expect(sentence).toContainText("The till sends three orders");
+    for (const later of [timeline, button("player.play"), button("player.next"), slider, answer,
+      list.locator(".slider-value")]) await expect(later).toBeHidden();
+    const run = await button("run.run").boundingBox();
+    const { height } = await sliderRow.boundingBox();
+
+    await steps.first().click();
+    await expect(timeline).toBeVisible();
+    await expect(answer).toBeVisible();
+    expect(await button("run.run").boundingBox()).toEqual(run);
+    await expect(slider).toBeHidden();
+    await play(2);
+    await expect(slider).toBeEnabled();
+    expect((await sliderRow.boundingBox()).height).toBeCloseTo(height, 0);
+
+    await timeline.press("Home");
+    await expect(slider).toBeHidden(); // its value is not that of this picture
+    await expect(timeline).toBeFocused();
+  });
+
+test("an author's lesson has its transport and its slider from the start @smoke",
+  async ({ page, site }) => {
+    const { button } = await openLesson({ page, site },
+      SLIDER_LESSON.replace("setup=", 'layout="lesson" loading="eager" setup='));
+    await expect(button("player.play")).toBeEnabled();
+    await expect(button("slider.unlock")).toBeVisible();
+  });
+
+for (const name of BASICS) {
+  test(`${name}: a reader who presses each step at once can read every note and term`,
+    { tag: name === "primer" ? "@smoke" : [] }, async ({ page, site }) => {
+      await open({ page, site }, `en/${name}.html`);
+      for (const each of await page.locator("main > .part ol.guide").all()) {
+        const { list, steps, play } = guideOf(page, await each.getAttribute("data-player"));
+        await expect(list.locator(".guide-note").filter({ visible: true })).toHaveCount(0);
+        for (const index of (await steps.all()).keys()) await play(index);
+        await expect(list.locator(".guide-note").filter({ visible: true }))
+          .toHaveCount(await steps.count());
+      }
+      const terms = page.locator("main > .has-steps > .words a.term:not(.note *, .program *)");
+      await expect(terms.filter({ visible: false })).toHaveText([]);
+    });
+}
+
+test.describe("on a phone", () => {
+  test.use({ viewport: PHONE });
+
+  test("each next step is in view, and the picture leaves with its steps @smoke @firefox",
+    async ({ page, site }) => {
+      const { list, steps, stage } = await open({ page, site });
+      const choice = list.locator(".guess-choices button").first();
+      for (const next of [steps.first(), choice, steps.last(), list.getByRole("slider")]) {
+        await expect(next).toBeInViewport(WHOLE);
+        await expectUncovered(next);
+        await expect(stage).toBeInViewport({ ratio: 0.9 });
+        await next.click();
+      }
+      await page.locator(".after").first().evaluate((prose) => prose.scrollIntoView());
+      await expect(stage).not.toBeInViewport();
+    });
+
+  test("every lesson has its first step on the first screen", async ({ page, site }) => {
+    for (const { path } of pagesWith('id="going-deeper"')) {
+      const { steps } = await open({ page, site }, path);
+      await expect(steps.first(), path).toBeInViewport(WHOLE);
+      await expectUncovered(steps.first());
+    }
+  });
+});
+
+for (const viewport of [LAPTOP, PHONE]) {
+  test(`at ${viewport.width} px, Tab shows an exercise's picture with its controls @smoke`,
+    async ({ page, site }) => {
+      await page.setViewportSize(viewport);
+      await page.goto(`${site.url}en/primer.html#exercise`);
+      const { element, button, status } = playgroundOf(page.locator("[goal]"));
+      await expect(status).toHaveText(text("en", "play.your-move"));
+      await page.locator("main > .part .quiz button").last().focus();
+      await button("play.poll").evaluate((poll) => poll.scrollIntoView({ block: "end" }));
+      await expectUncovered(button("play.poll"));
+      for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+      await expect(status).toContainText("Not solved");
+      await expect(button("play.poll")).toBeFocused();
+      await expectUncovered(button("play.poll"));
+      await expect(element.locator("[part=picture]")).toBeInViewport(WHOLE);
+    });
+}
+
+test("one button opens and closes all folds @smoke", async ({ page, site }) => {
+  await open({ page, site });
+  const [folds, opened] = [page.locator(".fold"), page.locator(".fold[open]")];
+  await expect(opened).toHaveCount(0);
+  await page.getByRole("button", { name: "Open all" }).press("Enter");
+  await expect(opened).toHaveCount(await folds.count());
+  await expect(page.getByRole("button", { name: "Close all" })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(opened).toHaveCount(0);
+});
+
+for (const [name, demo] of [["03-produce", "produce"], ["07-idem", "dedup"],
+  ["recovery", "recovery"]]) {
+  test(`${name} runs its whole demo outside the folds @smoke`, async ({ page, site }) => {
+    await page.goto(`${site.url}${name}.html`);
+    const { run, status } = demoOf(page.locator("main > .part klog-demo:not([section])"), "th");
+    await run.click();
+    await expect(status).toHaveText(identical("th", sizes[demo]));
+  });
+}
