@@ -51,6 +51,9 @@ test("a wrong change explains nothing, and a fix brings the debrief", async ({ p
   await expect(resultOf(play)).toContainText(play.t("incident.not-solved"));
   await expect(resultOf(play)).toContainText(play.t("incident.compared"));
   await expect(page.getByRole("group", { name: "Playground" })).toHaveCount(0);
+  await expect(page.getByText(/in the original|dashed: the original/).first()).toBeVisible();
+  await expect(play.element.getByText(/your fix/)).toHaveCount(0);
+  await expect(page.getByRole("list", { name: "Your goal" })).toContainText(/\. \(\d+\)/);
   await expectTime(play, "12:00:50");
   await expect(page.getByRole("img", { name: "Missed" })).toHaveCount(2);
   await expectNoSecrets(play);

@@ -37,7 +37,7 @@ export function goalsView(t, { shown, original, lastReplay, isSolved }, clock, c
       h("span", { "role": "img", "aria-label": t(`incident.goal.${state}`) },
         icon(ICONS[state], 16)),
       h("span", { dir: "auto" }, goal.label), " ",
-      h("b", null, text));
+      h("b", null, text && `(${text})`));
   });
   return [
     h("p", null, h(isSolved ? "small" : "b", null, t("incident.goals")), " ",

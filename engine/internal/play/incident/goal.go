@@ -114,16 +114,11 @@ func (g *goal) describe(number int64, words narration.Language, isEnd bool) stri
 		seconds := strconv.FormatFloat(float64(tenths)/10, 'f', -1, 64)
 		text = words.Say("{0} s", "{0} วินาที", seconds)
 	}
-	isLevel := slices.Contains(levels, g.want.Subject())
 	switch {
-	case isEnd && text == "0" && !isLevel:
-		return words.Say("none", "ไม่มี")
 	case isEnd:
 		return text
-	case isLevel:
+	case slices.Contains(levels, g.want.Subject()):
 		return words.Say("{0} now", "ตอนนี้ {0}", text)
-	case text == "0":
-		return words.Say("none so far", "ยังไม่มี")
 	}
 	return words.Say("{0} so far", "ตอนนี้ {0}", text)
 }

@@ -26,7 +26,7 @@ func replayed(t *testing.T, in Incident, choice Choice) *Replay {
 func TestGoalsFollowTheRunAndOnlyItsEndDecides(t *testing.T) {
 	r := replayed(t, slowCook(), Choice{})
 	for second, want := range map[int64]string{
-		0:  "met 0 s so far, open none so far, open none so far",
+		0:  "met 0 s so far, open 0 so far, open 0 so far",
 		5:  "missed 3 s so far, open 10 so far, open 4 so far",
 		10: "missed 5.5 s, met 20, missed 9",
 	} {

@@ -134,7 +134,7 @@ func TestConsumerProtocolIsToldWithoutClassicTerms_CI(t *testing.T) {
 
 // moveClaims add to headlineClaims what the consumer protocol's headlines claim.
 var moveClaims = []headlineClaim{
-	claim(`Group (\w+) is moving (\d+) partition`, func(w *witness, words []string) bool {
+	claim(`The group “(\w+)” is moving (\d+) partition`, func(w *witness, words []string) bool {
 		awaited := 0
 		for _, row := range w.state.Where("assignments", "group", words[0]) {
 			if row["standing"] == "moving" {

@@ -78,10 +78,10 @@ func TestTheHeadlineSaysWhyAGroupIsBehind(t *testing.T) {
 		slow = "consumer k1" + cook + "consumer k2" + cook
 	)
 	checkHeadlineCases(t, threeBrokers, []headlineCase{
-		{slow + "load 3/s; wait 2s", "Group g is not reading yet", "waits for more members"},
-		{slow + "load 1/s; wait 5s; kill k1; wait 5s", "Group g is not reading yet", "k1 is silent"},
+		{slow + "load 3/s; wait 2s", "“g” is not reading yet", "waits for more members"},
+		{slow + "load 1/s; wait 5s; kill k1; wait 5s", "“g” is not reading yet", "k1 is silent"},
 		{slow + "load 3/s; wait 15s", "The lag is growing", "3/s arrive, and the group processes 2/s."},
-		{slow + "consumer x --group h; load 3/s; wait 15s", "growing", "and group g processes"},
+		{slow + "consumer x --group h; load 3/s; wait 15s", "growing", "group “g” processes"},
 		{slow + "load 2/s --keys 1; wait 15s", "The lag is growing", "k1 falls behind"},
 		{slow + "consumer k3" + cook + "consumer k4" + cook + "load 6/s; wait 15s",
 			"growing", "left for k4"},

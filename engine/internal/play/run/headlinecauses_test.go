@@ -137,17 +137,17 @@ var incidentClaims = []headlineClaim{
 		}
 		return toInt(words[0]) <= unwritten
 	}),
-	claim(`The offsets of group \w+ were reset|a reset moved`,
+	claim(`The offsets of group “\w+” were reset|a reset moved`,
 		func(w *witness, _ []string) bool {
 			return w.kinds["reset-offsets"] > 0
 		}),
-	claim(`The offsets of group \w+ were not reset`, func(w *witness, _ []string) bool {
+	claim(`The offsets of group “\w+” were not reset`, func(w *witness, _ []string) bool {
 		return w.kinds["refuse"] > 0
 	}),
-	claim(`[Tt]he offsets of group \w+ (?:had )?expired`, func(w *witness, _ []string) bool {
+	claim(`[Tt]he offsets of group “\w+” (?:had )?expired`, func(w *witness, _ []string) bool {
 		return w.kinds["expire-offsets"] > 0
 	}),
-	claim(`Commits of group \w+ were lost|had lost the commits`,
+	claim(`Commits of group “\w+” were lost|had lost the commits`,
 		func(w *witness, _ []string) bool {
 			return w.kinds["missing"] > 0
 		}),

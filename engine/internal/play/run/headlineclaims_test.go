@@ -29,7 +29,7 @@ var (
 )
 
 const (
-	aGroup   = `(?:the group|group (\w+)|consumer (\w+))`
+	aGroup   = `(?:the group “(\w+)”|the group|consumer (\w+))`
 	someOfUs = `((?:[A-C], )*(?:[A-C] and )?[A-C])`
 )
 
@@ -212,12 +212,12 @@ var groupClaims = []headlineClaim{
 	claim(`Consumer \w+ is stuck in a loop: .* (\d+) times`, func(w *witness, words []string) bool {
 		return w.kinds["poll-timeout"] >= toInt(words[0]) && w.now.processedTwice > 0
 	}),
-	claim(`Group (\w+) is not reading yet`, func(w *witness, words []string) bool {
+	claim(`The group “(\w+)” is not reading yet`, func(w *witness, words []string) bool {
 		return w.state["groups"][words[0]]["state"] != "Stable" &&
 			!anyRow(w.state["assignments"],
 				func(r storytest.Row) bool { return r["group"] == words[0] && r["standing"] == "owned" })
 	}),
-	claim(`Group (\w+) is rebalancing`, func(w *witness, words []string) bool {
+	claim(`The group “(\w+)” is rebalancing`, func(w *witness, words []string) bool {
 		return strings.HasSuffix(w.state["groups"][words[0]].Text("state"), "Rebalance")
 	}),
 	claim(`(\w+) is silent, and the group waits`, func(w *witness, words []string) bool {

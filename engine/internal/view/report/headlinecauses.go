@@ -23,7 +23,7 @@ func (h *Headlines) rebalance() (none Headline) {
 		why := h.awaitedMember(g, nil)
 		if why != "" {
 			return Headline{
-				Lead: h.say("Group {0} is rebalancing:", "group {0} กำลัง rebalance:", g.Name),
+				Lead: h.say("The group “{0}” is rebalancing:", "group {0} กำลัง rebalance:", g.Name),
 				Rest: h.say("{0}.", "{0}", why),
 			}
 		}

@@ -113,7 +113,7 @@ func (h *Headlines) nameOf(g *model.Group) string {
 	case !slices.Contains(h.model.Groups, g): // a consumer on its own
 		return "consumer " + g.Name
 	case len(h.model.Groups) > 1:
-		return "group " + g.Name
+		return h.say("the group “{0}”", "group {0}", g.Name)
 	}
 	return h.say("the group", "group")
 }
@@ -296,7 +296,7 @@ func (h *Headlines) formingGroup() (none Headline) {
 			h.say("it first waits for more members to join (group.initial.rebalance.delay.ms)",
 				"ต้องรอเผื่อมี member เข้ามาเพิ่มก่อน (group.initial.rebalance.delay.ms)"))
 		return Headline{
-			Lead: h.say("Group {0} is not reading yet:", "group {0} ยังไม่เริ่มอ่าน:", g.Name),
+			Lead: h.say("The group “{0}” is not reading yet:", "group {0} ยังไม่เริ่มอ่าน:", g.Name),
 			Rest: h.say("{0}.", "{0}", why),
 		}
 	}

@@ -115,16 +115,16 @@ func (h *Headlines) noteReset(e event.OffsetsReset) {
 			why = say("it still had members, which must leave or time out first.",
 				"ตอนนั้นยังมี member อยู่ ต้องให้ทุกตัวออกหรือหมด session ก่อน")
 		}
-		h.setIncident(say("The offsets of group {0} were not reset:",
+		h.setIncident(say("The offsets of group “{0}” were not reset:",
 			"reset offset ของ group {0} ไม่ได้:"), why)
 		return
 	}
-	h.setIncident(say("The offsets of group {0} were reset:", "reset offset ของ group {0} แล้ว:"),
+	h.setIncident(say("The offsets of group “{0}” were reset:", "reset offset ของ group {0} แล้ว:"),
 		say("its next consumer starts from them.", "consumer ตัวถัดไปจะเริ่มอ่านจากตรงนั้น"))
 	h.resetGroup = h.model.Group(e.Group)
 	for _, name := range e.Partitions {
 		if h.resetGroup.SkippedByLeap(h.model.Partition(name)) != nil {
-			h.whySkipped = say("a reset moved the offsets of group {0} past unprocessed records.",
+			h.whySkipped = say("a reset moved the offsets of group “{0}” past unprocessed records.",
 				"การ reset เลื่อน offset ของ group {0} ข้าม record ที่ยังไม่ได้ประมวลผล")
 		}
 	}
@@ -143,11 +143,11 @@ func (h *Headlines) noteExpiry(g *model.Group) {
 		return
 	}
 	for _, p := range lost {
-		h.whyNoCommit[commitOf{g, p}] = say("the offsets of group {0} had expired",
+		h.whyNoCommit[commitOf{g, p}] = say("the offsets of group “{0}” had expired",
 			"offset ของ group {0} หมดอายุไปแล้ว")
 	}
 	h.begin("")
-	h.setIncident(say("The offsets of group {0} expired:", "offset ของ group {0} หมดอายุ:"),
+	h.setIncident(say("The offsets of group “{0}” expired:", "offset ของ group {0} หมดอายุ:"),
 		say("it was idle for offsets.retention.minutes. Without a commit, auto.offset.reset decides "+
 			"where it starts.",
 			"ไม่ได้ใช้งานจนครบ offsets.retention.minutes เมื่อไม่มี commit จะเริ่มอ่านตาม auto.offset.reset"))
@@ -157,9 +157,9 @@ func (h *Headlines) noteLostCommits(coordinator string) {
 	for _, g := range h.model.AllGroups() {
 		say := func(en, th string) string { return h.say(en, th, g.Name, coordinator) }
 		for _, p := range g.LostCommits() {
-			h.whyNoCommit[commitOf{g, p}] = say("the brokers had lost the commits of group {0}",
+			h.whyNoCommit[commitOf{g, p}] = say("the brokers had lost the commits of group “{0}”",
 				"broker ทำ commit ของ group {0} หาย")
-			h.setIncident(say("Commits of group {0} were lost:", "commit ของ group {0} หาย:"),
+			h.setIncident(say("Commits of group “{0}” were lost:", "commit ของ group {0} หาย:"),
 				say("broker {1} became the coordinator, and its copy of __consumer_offsets lacked them.",
 					"broker {1} ขึ้นเป็น coordinator โดยที่สำเนา __consumer_offsets ของตัวเองไม่ครบ"))
 		}

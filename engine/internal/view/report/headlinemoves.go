@@ -21,8 +21,8 @@ func (h *Headlines) movingPartitions() (none Headline) {
 			continue
 		}
 		return Headline{
-			Lead: h.say("Group {0} is moving {1:partition}:", "group {0} กำลังย้าย {1} partition:",
-				g.Name, len(moves)),
+			Lead: h.say("The group “{0}” is moving {1:partition}:",
+				"group {0} กำลังย้าย {1} partition:", g.Name, len(moves)),
 			Rest: h.say("{0}.", "{0}", h.whyNotMoved(moves[i])),
 		}
 	}

@@ -108,7 +108,7 @@ func (n *coordinatorNarrator) generationStarted(g *consumerGroup) {
 	if g.State == group.Empty {
 		e.label = n.words.say("empty", "group ว่าง")
 		e.text = n.words.say(
-			"The group {0} has no members left, but its committed offsets stay.",
+			"The group “{0}” has no members left, but its committed offsets stay.",
 			"group {0} ไม่เหลือ member แล้ว แต่ offset ที่ commit ไว้ยังอยู่",
 			g.Name)
 		return

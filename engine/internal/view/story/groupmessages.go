@@ -85,7 +85,7 @@ func (n *groupMessageNarrator) whyJoins(j event.JoinGroup) string {
 	switch j.Reason {
 	case event.JoinFirst:
 		return n.words.say(
-			"{0} asks the coordinator, which manages groups, to let it join group {1}.",
+			"{0} asks the coordinator, which manages groups, to let it join the group “{1}”.",
 			"{0} ขอ join group {1} กับ coordinator ซึ่งเป็นผู้ดูแล group",
 			name, n.model.Run(j.Member).Group.Name)
 	case event.JoinRevoked:
