@@ -148,7 +148,8 @@ func (d *document) sectionEntries() (all []SearchEntry) {
 		h, isHeading := n.(*ast.Heading)
 		if !isHeading {
 			last := &all[len(all)-1]
-			if !strings.HasSuffix(last.Href, "#questions") { // the quizzes
+			isQuiz := strings.HasSuffix(last.Href, "#questions")
+			if !isQuiz && !d.isBesideAnswer(n) {
 				last.Text += d.searchText(n)
 			}
 			continue
@@ -167,6 +168,20 @@ func (d *document) sectionEntries() (all []SearchEntry) {
 		all[i].Text = strings.Join(strings.Fields(all[i].Text), " ")
 	}
 	return slices.DeleteFunc(all, func(s SearchEntry) bool { return s.Text == "" })
+}
+
+// isBesideAnswer reports whether n is the guided run or the closing links of an answer on the
+// Questions page. As a snippet, neither would make sense.
+func (d *document) isBesideAnswer(n ast.Node) bool {
+	if d.Name != questionsPage {
+		return false
+	}
+	dir, isDirective := n.(*markdown.Directive)
+	if isDirective {
+		return dir.Name == "guide"
+	}
+	text := d.searchText(n)
+	return strings.HasPrefix(text, "Learn more:") || strings.HasPrefix(text, "อ่านต่อ:")
 }
 
 // codeEntries returns an entry for each "In your code" box, named after the heading above it.

@@ -101,7 +101,7 @@ export class Corpus {
 
   /**
    * Tells whether a query has only words that any question may have.
-   * @param {Token[]} tokens
+   * @param {{ term: string }[]} tokens
    */
   isVague(tokens) {
     return tokens.every(({ term }) => this.weigh([term]) <= COMMON_WEIGHT);
@@ -157,7 +157,7 @@ export class Corpus {
   }
 
   /**
-   * @private
+   * Returns how much some terms say together. A rare term weighs more.
    * @param {Iterable<string>} terms
    */
   weigh(terms) {

@@ -28,6 +28,8 @@ const OVERRULES_HINT = 0.52;
 const OVERRULES_LIBRARY = 0.42;
 /** How similar a query must be to one of a subject's asks. */
 const MIN_SIMILARITY = 0.6;
+/** The weight of about two terms. Less is only a detail of the named subject. */
+const MIN_QUESTION_WEIGHT = 5;
 
 export class Coverage {
   /**
@@ -64,6 +66,19 @@ export class Coverage {
   named(query) {
     const found = this.words.findAll(unstemmed(query.typed));
     return this.subjects.find((subject) => found.includes(subject));
+  }
+
+  /**
+   * Tells whether a query has a question of its own beside the subject that it names, as in
+   * "lag keeps growing but CPU is low".
+   * @param {Query} query
+   */
+  asksMore(query) {
+    const runs = [...this.words.split(unstemmed(query.typed))];
+    const naming = runs.flatMap(({ words, value }) => value ? words.map(({ text }) => text) : []);
+    const rest = query.tokens
+      .filter(({ words }) => !words.some(({ text }) => naming.includes(text)));
+    return this.corpus.weigh(new Set(rest.map(({ term }) => term))) >= MIN_QUESTION_WEIGHT;
   }
 
   /**

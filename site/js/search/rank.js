@@ -20,6 +20,8 @@ const MAX_NEAREST = 3;
 const MIN_SHARE = 0.4;
 /** From this score on, the best entry usually answers the query. */
 const GOOD_SCORE = 0.46;
+/** From this score on, an entry may answer a query that also names an uncovered subject. */
+const OVERRULES_SUBJECT = 0.52;
 /** Beside a subject that the course leaves out, an entry below this score would only mislead. */
 const NEAR_SCORE = 0.3;
 /** A setting or an error that a longer question names has at most this many results above it. */
@@ -79,7 +81,10 @@ export class Search {
     const isRecognised = explaining.length > 0 || named !== undefined;
     const confidence = isRecognised ? 1 : bestScore;
     const closest = ranked.slice(0, MAX_NEAREST).map((result) => result.closest);
-    const uncovered = this.coverage.named(query)
+    const mentioned = this.coverage.named(query);
+    const isIncidental = confidence >= OVERRULES_SUBJECT && this.coverage.asksMore(query)
+      && !mentioned?.see.includes(ranked[0]?.entry.href ?? "");
+    const uncovered = (isIncidental ? undefined : mentioned)
       ?? this.coverage.asked(query, Math.max(confidence, ...closest))
       ?? this.coverage.hinted(query, confidence);
 
@@ -94,8 +99,10 @@ export class Search {
 
     const isAnswered = confidence >= GOOD_SCORE && !uncovered;
     const shown = [...new Set(entries)].slice(0, isAnswered ? MAX_RESULTS : MAX_NEAREST);
-    const found = shown.map((entry) => ({ entry, snippet: snippet(entry, query, this.analyzer) }));
-    const notice = this.notice(found.length, isAnswered, uncovered, this.coverage.platform(query));
+    const found = shown.map((entry) =>
+      ({ entry, snippet: snippet(entry, query, this.analyzer, this.corpus) }));
+    const aside = mentioned ?? this.coverage.platform(query);
+    const notice = this.notice(found.length, isAnswered, uncovered, aside);
     return { found, notice, isAnswered, uncovered };
   }
 
@@ -125,17 +132,19 @@ export class Search {
    * @param {number} count of the results
    * @param {boolean} isAnswered
    * @param {Subject | undefined} uncovered
-   * @param {Subject | undefined} platform
+   * @param {Subject | undefined} aside a subject that the query names, but is not about
    */
-  notice(count, isAnswered, uncovered, platform) {
+  notice(count, isAnswered, uncovered, aside) {
     const message = (/** @type {string} */ key) => this.index.messages[key] ?? "";
     if (uncovered) {
-      const sentence = message("uncovered").replace("{subject}", uncovered.name);
-      return count === 0 ? sentence : `${sentence} ${message("nearest")}`;
+      // Any result may be the answer, so the plain denial stands only over an empty list.
+      const sentence = count === 0 ? message("uncovered")
+        : `${message("nearest")} ${message("maybe-uncovered")}`;
+      return sentence.replace("{subject}", uncovered.name);
     }
     if (count === 0) return message("none");
-    if (!isAnswered) return `${message("unsure")} ${message("nearest")}`;
-    if (platform) return message("general").replace("{subject}", platform.name);
+    if (!isAnswered) return `${message("nearest")} ${message("unsure")}`;
+    if (aside) return message("general").replace("{subject}", aside.name);
     return message(count === 1 ? "one" : "many").replace("{count}", String(count));
   }
 }

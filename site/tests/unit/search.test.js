@@ -109,15 +109,24 @@ test("a hint names a subject only if no entry matches well", () => {
   assert.equal(uncovered("en", "kafkajs duplicate messages"), undefined);
 });
 
-test("a question about Kafka is answered although it names a platform", () => {
+test("a question is answered although it names a platform or an uncovered subject", () => {
   for (const [query, answer] of [
     ["duplicates after rebalance on AWS MSK", "questions#duplicates"],
     ["consumer lag in Django", "questions#lag"],
+    ["consumer lag keeps growing but cpu is low", "questions#growing-lag"],
+    ["skip a poison pill avro message", "questions#bad-record"],
   ]) {
     assert.equal(places("en", query)[0], answer);
     assert.match(searches.en.find(query).notice, /^These results are about Kafka in general/);
   }
   assert.equal(uncovered("en", "MSK pricing"), "hosted");
+});
+
+test("only an empty list is told plainly that the course does not cover a subject", () => {
+  assert.match(searches.en.find("How do I set up SASL?").notice, /^This course does not cover/);
+  for (const query of ["what is Kafka Connect?", "how can we remove one of our brokers?"]) {
+    assert.match(searches.en.find(query).notice, /^These are the nearest matches\. If you mean/);
+  }
 });
 
 test("a request for code finds the lesson's code box", () => {
@@ -147,7 +156,7 @@ test("a question in the course's own words can be uncovered", () => {
 
 test("a poor match gets a caveat and the nearest entries, and no claim about its words", () => {
   const { notice, found } = searches.en.find("xylophone trombone bassoon partition");
-  assert.equal(notice, `${en.messages.unsure} ${en.messages.nearest}`);
+  assert.equal(notice, `${en.messages.nearest} ${en.messages.unsure}`);
   assert.equal(found.length, 3);
 });
 
@@ -200,11 +209,30 @@ test("a snippet starts at the sentence with the match, and marks it", () => {
   const search = new Search({ ...en, entries });
   const [{ snippet }] = search.find("duplicates").found;
   assert.deepEqual(snippet.slice(1), ["twice", ". ", "ซ้ำ", "อีก"]);
-  assert.match(snippet[0], /^(Nothing to see here\. ){0,4}A retry writes it $/);
+  assert.equal(snippet[0], "A retry writes it ");
+});
+
+test("an answer's snippet is its opening only if the query adds nothing to its title", () => {
+  const text = `Blame a retry. ${"Nothing to see here. ".repeat(20)}A rebalance makes duplicates. `
+    + `It goes on ${"and on ".repeat(30)}until a tombstone comes.`;
+  const entry = { kind: "question", href: "a", title: "Why duplicates?", text };
+  const terms = en.entries.filter(({ kind }) => kind === "term"); // to give the words their weights
+  const search = new Search({ ...en, entries: [entry, ...terms] });
+  const shown = (query) =>
+    search.find(query).found.find((each) => each.entry === entry).snippet.join("");
+  assert.match(shown("duplicates"), /^Blame a retry/);
+  assert.match(shown("duplicates after a rebalance"), /^A rebalance makes/);
+  assert.match(shown("duplicates tombstone"), /^… .{0,40}tombstone comes\.$/);
 });
 
 test("no quiz and no list of references is in the index", () => {
   assert.deepEqual(en.entries.filter(({ href }) => /#(questions|references)$/.test(href)), []);
+});
+
+test("an answer's closing links are not in the index", () => {
+  for (const { href, text } of [...en.entries, ...th.entries]) {
+    assert.doesNotMatch(text, /Learn more:|อ่านต่อ:/, href);
+  }
 });
 
 test("the forms of a word have one stem", () => {
