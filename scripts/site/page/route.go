@@ -87,26 +87,3 @@ func (d *document) startLink() template.HTML {
 	}
 	return d.execute("start", d.pages[d.route[0].lessons[0]])
 }
-
-// menuEntry is a line of the header's menu: a page, or else a part of the route.
-type menuEntry struct {
-	Page    *document
-	Title   string
-	Lessons []*document
-}
-
-func (e *edition) menu() (entries []menuEntry) {
-	for _, name := range e.order {
-		p, at := e.partOf(name)
-		if p == nil {
-			entries = append(entries, menuEntry{Page: e.pages[name]})
-			continue
-		}
-		if at == 0 {
-			entries = append(entries, menuEntry{Title: e.partTitle(p)})
-		}
-		last := &entries[len(entries)-1]
-		last.Lessons = append(last.Lessons, e.pages[name])
-	}
-	return entries
-}

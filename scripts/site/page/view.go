@@ -31,9 +31,6 @@ const (
 // minContents is the least number of h2 headings for which a page has a table of contents.
 const minContents = 3
 
-// shortcuts are the pages with a link of their own in the header.
-var shortcuts = []string{"playground", onCallPage, "check", "questions"}
-
 func (c *course) renderFiles() map[string][]byte {
 	icon, err := fs.ReadFile(c.repo, templateDir+"/"+favicon)
 	if err != nil {
@@ -73,15 +70,14 @@ type pageView struct {
 	Assets         Assets
 	Other          *edition // the other language
 	Path           string   // from the site root; that of a home page is its folder
-	Menu           []menuEntry
+	Menus          menus
 	Previous, Next *document
 	Contents       []*section
-	Shortcuts      []string // the pages that the header links to
 }
 
 func (e *edition) view(name string, other *edition) *pageView {
 	d := e.pages[name]
-	v := &pageView{document: d, Assets: e.assets, Other: other, Path: e.Dir, Menu: e.menu()}
+	v := &pageView{document: d, Assets: e.assets, Other: other, Path: e.Dir, Menus: d.menus()}
 	sequence := e.order
 	if d.IsIncident() {
 		sequence = append([]string{onCallPage}, e.incidentPages()...)
@@ -97,11 +93,6 @@ func (e *edition) view(name string, other *edition) *pageView {
 	if index > 0 && d.RoutePlace() == "" && len(d.sections) >= minContents {
 		v.Contents = d.sections
 	}
-	for _, name := range shortcuts {
-		if e.pages[name] != nil {
-			v.Shortcuts = append(v.Shortcuts, name)
-		}
-	}
 	return v
 }
 
@@ -115,11 +106,6 @@ func (v *pageView) Pages() (pages []*document) {
 
 // Home reports whether this is the front page.
 func (v *pageView) Home() bool { return v.Name == homePage }
-
-// InCourse reports whether the header reaches this page only through its menu.
-func (v *pageView) InCourse() bool {
-	return !v.Home() && !v.IsIncident() && !slices.Contains(shortcuts, v.Name)
-}
 
 // IsProse reports whether the page has no exhibits.
 func (v *pageView) IsProse() bool {

@@ -5,6 +5,7 @@ import { expect } from "@playwright/test";
 import { saveData, test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
+import { pages } from "../support/pages.js";
 import { playgroundOf } from "../support/playground.js";
 import { gate, missing } from "../support/server.js";
 
@@ -134,8 +135,9 @@ test("with Save-Data the cluster's button loads the engine, and tries again afte
 test("the menu of pages closes on Escape and leads to the picture key", async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto(`${site.url}en/glossary.html`);
-  const opener = page.getByRole("banner").locator("summary");
+  const opener = page.getByRole("banner").locator("summary:visible");
   const menu = page.getByRole("navigation", { name: text("en", "page.contents") });
+  await expect(opener).toHaveAccessibleName("Menu");
   await opener.press("Enter");
   await menu.getByRole("link").first().press("Escape");
   await expect(menu).toBeHidden();
@@ -144,6 +146,31 @@ test("the menu of pages closes on Escape and leads to the picture key", async ({
   await menu.getByRole("link", { name: "Picture key" }).click();
   await expect(page.getByRole("region", { name: text("en", "key.records") }).locator("svg").first())
     .toBeVisible();
+});
+
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
+
+  test("the header's menus reach every page, and fit the window",
+    async ({ page, site, browserName }) => {
+      test.skip(browserName === "firefox", "its driver cannot click without scripts");
+      const all = pages.filter(({ lang, path }) => lang === "th" && !path.startsWith("on-call-"))
+        .map(({ path }) => path || "index.html");
+      const header = page.getByRole("banner");
+      const links = header.locator("a[href$='.html']:not([hreflang]):visible");
+      for (const width of [320, 640, 1366]) {
+        await page.setViewportSize({ width, height: 768 });
+        await page.goto(`${site.url}en/glossary.html`);
+        const reached = new Set();
+        for (const opener of await header.locator("summary:visible").all()) {
+          await opener.click();
+          const menu = await header.getByRole("navigation").boundingBox();
+          expect(menu.x + menu.width).toBeLessThanOrEqual(width);
+          for (const link of await links.all()) reached.add(await link.getAttribute("href"));
+        }
+        expect([...reached].sort()).toEqual(all.sort());
+      }
+    });
 });
 
 test("solving the first lesson marks the route, until progress is cleared",

@@ -109,7 +109,7 @@ for (const { path, lang } of pages) {
       }
       if (inAllLooks) expect.soft(await violations(page), "axe, dark").toEqual([]);
 
-      await page.locator(".pages-menu > summary").click();
+      await page.locator(".course-menu > summary").click();
       for (const width of [1280, 320]) {
         await page.setViewportSize({ width, height: 640 });
         // A player is drawn again on the frame after its box has changed.
