@@ -83,11 +83,15 @@ func (p *plan) brokerSlackMs(line int) (ms int64) {
 	return ms
 }
 
-// sessionSlackMs allows for a client that is killed before a line. Its session runs from its own
+// sessionSlackMs allows for a consumer that is killed before a line. Its session runs from its own
 // last heartbeat, whose phase is independent of the heartbeats of the members that take over.
 func (p *plan) sessionSlackMs(line int) int64 {
+	isConsumer := map[string]bool{}
 	for _, s := range p.steps {
-		if s.Line < line && s.name == "kill" && !p.namesNode(s) {
+		if s.name == "consumer" {
+			isConsumer[s.subject()] = true
+		}
+		if s.Line < line && s.name == "kill" && isConsumer[s.subject()] {
 			return consumerTimerMs
 		}
 	}
