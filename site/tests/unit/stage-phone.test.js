@@ -66,3 +66,14 @@ test("a short picture stands in the middle", async () => {
   const below = PHONE.height - box("broker:A").y - box("broker:A").h;
   assert.ok(Math.abs(box("till").y - below) < 5);
 });
+
+test("a message that is too wide for its lane takes two lines", async () => {
+  const recording = await record("config partitions=2", "send tea", "consumer k --group cooks",
+    "rebalance", "poll", "commit");
+  const stage = new Stage(translator("en"), () => {});
+  stage.load(recording, { isSimplified: true });
+  const { index, label } = recording.events.find(({ kind }) => kind === "offset-commit");
+  const lines = readScene(stage.view({ ...PHONE, width: 320, time: index + 1 })).texts
+    .filter(({ within }) => within.message).map(({ name }) => name);
+  assert.deepEqual([lines.length, lines.join(" ")], [2, label]);
+});

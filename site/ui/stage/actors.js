@@ -5,7 +5,7 @@ import { tileView } from "./clients.js";
 import { coordinatorOf, hostedCoordinator } from "./conditions.js";
 import { middleOf } from "./geometry.js";
 import { lazyExtras } from "./lazy-extras.js";
-import { chip, chipOf, chipWidth, fitChip } from "./marks.js";
+import { chip, chipForms, chipOf, chipWidth } from "./marks.js";
 import { part } from "./parts.js";
 import { DASHED, glyph, label, rect } from "./shapes.js";
 import { brokerStatus, clientStatus, coordinatorTag, wordsView } from "./status.js";
@@ -134,8 +134,8 @@ function headView(t, moment, card) {
   const isOver = done && ["error", "fault"].includes(chipOf(done, recording).kind)
     && local.some(({ kind, index }) => kind === "append" && index > done.index);
   if (done && !isOver && !isOpening) {
-    const spec = fitChip(chipOf(done, recording), room, size);
-    return chip(spec, right - chipWidth(spec, size) / 2, y, size);
+    const [spec] = chipForms(chipOf(done, recording), room, size);
+    return spec && chip(spec, right - chipWidth(spec, size) / 2, y, size);
   }
   return columns.first > 0 && layout.rows.length === 1 && label(
     t("stage.earlier", { n: columns.shown[0]?.from }), right, y,
@@ -226,9 +226,10 @@ export function coordinatorView(t, moment) {
 function nameView(t, box, up, title) {
   const hasGlyph = box.w >= (title ? 136 : 120);
   const [x, y] = [box.x + box.w / 2 + (hasGlyph ? 10 : 0), box.y + box.h / 2];
+  const plain = t(up || hasGlyph ? "stage.role.coordinator" : "stage.status.off");
   return [
     hasGlyph && glyph(up ? "coordinator" : "cross", box.x + 17, y, 18, up ? "indigo" : "cut"),
-    label(title ?? t(up || hasGlyph ? "stage.role.coordinator" : "stage.status.off"), x, y,
+    label(title ? [title, plain] : plain, x, y,
       { weight: 700, colour: up ? "ink" : "cut", max: box.w - (hasGlyph ? 34 : 6) })];
 }
 

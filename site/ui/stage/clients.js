@@ -17,7 +17,7 @@ import { clientStatus, say, strong } from "./status.js";
 function producerLines(t, moment, id) {
   const producer = moment.state.producers.get(id);
   const usual = clientStatus(t, moment, id);
-  if (!producer) return [{ text: t("stage.role.producer"), colour: "soft" }, ...usual];
+  if (!producer) return [{ text: t("stage.role.producer"), short: "", colour: "soft" }, ...usual];
   const { status, zombie, epoch, count: n, transactionalId } = producer;
   const short = t("stage.epoch", { epoch });
   const [last] = moment.cast.recent(id, moment.count, 1);

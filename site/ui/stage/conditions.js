@@ -48,5 +48,6 @@ export function hindranceOf(t, { actors, records }, id) {
     return [t("stage.status.stuck", { record }), t("stage.status.stuck.short")];
   }
   if (blockedInCommit) return [t("stage.status.in-commit"), t("stage.status.in-commit.short")];
-  return noCoordinator ? [t("stage.status.no-coordinator")] : [];
+  if (!noCoordinator) return [];
+  return [t("stage.status.no-coordinator"), t("stage.status.no-coordinator.short")];
 }

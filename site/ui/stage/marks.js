@@ -48,7 +48,10 @@ const TIGHT_BELOW = 105;
  * @typedef {object} Chip
  * @property {keyof typeof CHIPS} kind
  * @property {string} label
+ * @property {string} [below] the label's second line
+ * @property {string} [icon] stands in for a label that has no room
  * @property {string} [tint]
+ * @property {boolean} [isMarker] it carries a record, but its label is no name
  * @property {boolean} [isTight]
  * @property {number} [room] for the label
  */
@@ -108,18 +111,22 @@ export function chipOf(event, recording, isSent = false) {
   if (event.error !== null) return { ...chip, kind: "error" };
   const isFetch = kind.endsWith("fetch");
   const carries = records.length > 0 && isFetch === (request !== null);
-  return { ...chip, kind: carries ? "data" : request === null || isFetch ? "request" : "ok" };
+  if (carries) return { ...chip, kind: "data", isMarker: kind === "write-marker" };
+  return { ...chip, kind: request === null || isFetch ? "request" : "ok" };
 }
 
 /** @type {(chip: Chip, size: number) => number} */
 const padding = ({ kind, isTight }, size) =>
-  isTight ? 8 : (CHIPS[kind].length > 3 ? 16 : 0) + (size > 12 ? 20 : 14);
+  isTight ? 5 : (CHIPS[kind].length > 3 ? 16 : 0) + (size > 12 ? 20 : 14);
 
-export const chipHeight = (size = 13) => size > 12 ? 26 : 20;
+export const chipHeight = (size = 13, below = "") => (size > 12 ? 26 : 20) + (below ? size + 2 : 0);
+
+/** @type {(chip: Chip, size: number) => number} */
+const labelWidth = ({ label, below = "", icon, room = Infinity }, size) =>
+  icon ? 24 : Math.min(Math.max(measure(label, size), measure(below, size)), room);
 
 /** @param {Chip} chip */
-export const chipWidth = (chip, size = 13) =>
-  Math.min(measure(chip.label, size), chip.room ?? Infinity) + padding(chip, size);
+export const chipWidth = (chip, size = 13) => labelWidth(chip, size) + padding(chip, size);
 
 /**
  * Shortens a chip's label until the chip is at most max wide. A list keeps its first name.
@@ -137,6 +144,29 @@ export function fitChip(chip, max, size = 13) {
 }
 
 /**
+ * Returns the forms of a message's chip that are at most max wide, the fullest first. A label that
+ * would be cut takes two lines, or keeps its first word, or becomes an icon. Only names are cut.
+ * @param {Chip} whole
+ * @param {number} max
+ * @param {number} size
+ * @returns {Chip[]} not empty
+ */
+export function chipForms(whole, max, size) {
+  const spec = fitChip(whole, max, size);
+  if (!spec.label.endsWith("…")) return [spec];
+  const fits = (/** @type {string} */ text) => measure(text, size) <= spec.room * SQUEEZE;
+  const words = whole.label.split(" ");
+  const wrapped = words.map((_, i) =>
+    ({ ...spec, label: words.slice(0, i).join(" "), below: words.slice(i).join(" ") }))
+    .filter(({ label, below }) => fits(label) && fits(below)).slice(0, 1);
+  if (whole.kind === "data" && !whole.isMarker) return [...wrapped, spec];
+  const [first = ""] = words;
+  const icon = CHIPS[whole.kind][3] ?? "mail";
+  return [...wrapped,
+    fits(first) ? { ...spec, label: first } : { ...spec, label: "", icon, isTight: true }];
+}
+
+/**
  * Draws a chip around a point.
  * @param {Chip} spec
  * @param {number} x
@@ -145,15 +175,19 @@ export function fitChip(chip, max, size = 13) {
 export function chip(spec, x, y, size = 13) {
   const [fill = "", outline, ink = "", icon] = CHIPS[spec.kind];
   const mark = !spec.isTight && icon;
-  const height = chipHeight(size);
-  const max = Math.min(measure(spec.label, size), spec.room ?? Infinity);
+  const max = labelWidth(spec, size);
+  const lines = spec.below ? [spec.label, spec.below] : [spec.label];
+  const top = y - (spec.below ? size / 2 + 1 : 0);
   return h("g", { "data-chip": spec.kind },
-    rect(around([x, y], chipWidth(spec, size), height), PILLS.includes(spec.kind) ? height / 2 : 4,
+    rect(around([x, y], chipWidth(spec, size), chipHeight(size, spec.below)),
+      PILLS.includes(spec.kind) ? chipHeight(size) / 2 : 4,
       fill === "tint" ? spec.tint ?? "wash" : fill, outline,
       { "stroke-width": size > 12 ? 1.5 : 1,
         ...(spec.kind === "waiting" || spec.kind === "held") && DASHED }),
     mark && glyph(mark, x - max / 2 - 2, y, 13, ink),
-    label(spec.label, x + (mark ? 8 : 0), y, { size, colour: ink, weight: 600, max }));
+    spec.icon && glyph(spec.icon, x, y, 14, ink),
+    lines.map((text, i) => label(text, x + (mark ? 8 : 0), top + i * (size + 2),
+      { size, colour: ink, weight: 600, max })));
 }
 
 /**

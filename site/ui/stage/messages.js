@@ -1,8 +1,8 @@
 // The messages on the stage: the one that travels, those that wait, and the last one dropped.
 
 import { h } from "../dom.js";
-import { along, around, between, distance, ease, overlap, resample } from "./geometry.js";
-import { ARRIVES, chip, chipHeight, chipOf, chipWidth, fitChip } from "./marks.js";
+import { along, around, between, distance, ease, grow, overlap, resample } from "./geometry.js";
+import { ARRIVES, chip, chipForms, chipHeight, chipOf, chipWidth, fitChip } from "./marks.js";
 import { spriteImage, spriteView } from "./motion.js";
 import { part, reuse } from "./parts.js";
 import { arrow, line } from "./shapes.js";
@@ -151,7 +151,8 @@ export class Messages {
    * @param {number} size
    */
   box(spec, at, size, margin = 0) {
-    return around(at, chipWidth(spec, size) + 2 * margin, chipHeight(size) + Math.min(margin, 2));
+    return around(at, chipWidth(spec, size) + 2 * margin,
+      chipHeight(size, spec.below) + Math.min(margin, 2));
   }
 
   /**
@@ -210,8 +211,10 @@ export class Messages {
   search(whole, path, ends) {
     const { size, solids } = this;
     const points = resample(path, 4);
-    for (const max of this.widths) {
-      const spec = fitChip(whole, max, size);
+    const lettersOf = (/** @type {Chip} */ { label, below = "" }) => (label + below).length;
+    const forms = this.widths.flatMap((max) => chipForms(whole, max, size))
+      .sort((a, b) => lettersOf(b) - lettersOf(a));
+    for (const spec of forms) {
       for (const margin of [10, 2]) {
         const { w: across, h: down } = this.box(spec, [0, 0], size, margin);
         const centres = points.map((point) => this.pass(point, across, down, margin));
@@ -219,13 +222,13 @@ export class Messages {
           .map((box) => !solids.some((solid) => overlap(box, solid)));
         const [first, last] = [isFree.indexOf(true), isFree.lastIndexOf(true)];
         const track = centres.slice(first, last + 1);
-        const [w, height] = [chipWidth(spec, size) + 2 * REACH, chipHeight(size) + 2 * REACH];
+        const { w, h: height } = grow(this.box(spec, [0, 0], size), REACH);
         const isNear = first >= 0
           && ends.every((end, i) => overlap(end, around(along(track, i), w, height)));
         if (isNear && isFree.slice(first, last).every(Boolean)) return { spec, path, track };
       }
     }
-    return { spec: fitChip(whole, WIDTHS.at(-1) ?? 0, size), path, track: [along(path, 0.5)] };
+    return { spec: forms.at(-1) ?? whole, path, track: [along(path, 0.5)] };
   }
 
   /**

@@ -102,7 +102,8 @@ export function memberWords(facts, id) {
   if (!member) return { partitions, status: [""], colour: "ink" };
   const standing = !state.actors.get(id)?.up ? "crashed" : member.frozen ? "frozen" : member.status;
   if (standing !== "active") {
-    return { partitions, status: [t(`stage.member.${standing}`)],
+    const status = [t(`stage.member.${standing}`), t(`stage.member.${standing}.short`)];
+    return { partitions, status: status.filter(Boolean),
       colour: ["crashed", "frozen", "out"].includes(standing) ? "cut" : "soft" };
   }
   const lag = t("stage.lag", { n: Number(member.lag) });
