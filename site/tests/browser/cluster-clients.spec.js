@@ -18,7 +18,6 @@ async function open(page, site) {
     }
   };
   const runUntil = async (text) => {
-    await play.button("run.run").click();
     await expect(picture).toContainText(text);
     await play.button("player.pause").click();
     await play.settled();
@@ -38,15 +37,14 @@ test("clients are killed and started from their menus on a phone", async ({ page
   await press(GROUP, "Kill kitchen1");
   await expect(picture).toContainText("kitchen1: group cooks; killed");
   await press(GROUP, "Start kitchen1");
-  await expect(script).toHaveValue(/kill kitchen1\nconsumer kitchen1 --group cooks .*\n$/);
+  await expect(script).toHaveValue(/kill kitchen1\n(wait .*\n)?consumer kitchen1 --group cooks /);
 });
 
 test("a group is stopped, reset and started, and reads again", async ({ page, site }) => {
-  const { press, button, element } = await open(page, site);
+  const { press, element } = await open(page, site);
   await press(GROUP, "Stop all");
   await press(GROUP, "Reset to earliest");
   await press(GROUP, "Start all");
-  await button("run.run").click();
   await expect(element.getByRole("button", { name: /processed twice/ })).toBeVisible();
 });
 
@@ -69,7 +67,8 @@ test("a follower is slowed and healed, and the topic changes in the run", async 
   await expect(picture).toContainText("broker B: slow by 5 s");
   await press("Heal B", "Settings", "Topic");
   await choose("min.insync.replicas", "1");
-  await expect(script).toHaveValue(/slow B 5s\nheal B\ntopic orders min.insync.replicas=1\n$/);
+  await expect(script).toHaveValue(
+    /slow B 5s\n(wait .*\n)?heal B\n(wait .*\n)?topic orders min.insync.replicas=1\n/);
   await expect(element.getByText("at least 1 in sync")).toBeVisible();
 });
 

@@ -13,7 +13,7 @@ test("a dragged slider and the focus survive a running cluster", async ({ page, 
   const slider = page.getByRole("slider", { name: "Sends" });
   const lines = page.getByRole("list", { name: "The cluster now" });
   const { x, y, width } = await slider.boundingBox();
-  await page.locator(".player").getByRole("button", { name: "Run", exact: true }).click();
+  await buttonOf(page, "Pause").waitFor();
   await page.mouse.move(x + width / 2, y + 30);
   await page.mouse.down();
   await page.mouse.move(x + width, y + 30);

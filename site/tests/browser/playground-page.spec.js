@@ -25,7 +25,8 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
     for (const part of ["[part=picture]", ".sentence", ".timeline"]) {
       await expect(play.element.locator(part)).toBeInViewport(WHOLE);
     }
-    await expect(play.button("run.run")).toBeInViewport(WHOLE);
+    await expect(play.button("player.pause")).toBeInViewport(WHOLE);
+    await play.button("player.pause").click();
     expect(await violations(page)).toEqual([]);
     await play.button("cluster.window.steps").click();
     await play.script.fill("config replicas=3 partitions=3\nsend tea\n");
@@ -104,7 +105,7 @@ test("a note on Kafka leads to its example, and loses no script", async ({ page,
 test("a typo at the end of a long script stays in view", async ({ page, site }) => {
   await page.setViewportSize(SCREENS.desktop);
   const play = await openPlayground(page, urlOf(site));
-  await play.button("run.run").waitFor();
+  await play.button("player.pause").waitFor();
   await play.script.fill(`config mode=kafka\n${"wait 1s\n".repeat(30)}kil A`);
   await expect(play.element.locator(".editor .error")).toBeInViewport({ ratio: 0.9 });
 });
@@ -116,4 +117,54 @@ test("with Save-Data the cluster waits for a press", async ({ page, site }) => {
   expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
   await play.button("play.start").click();
   await expect(play.element.locator(".timeline")).toBeVisible();
+});
+
+test("a first visit runs, and saves nothing until a press @smoke", async ({ page, site }) => {
+  const saved = () => page.evaluate(() => Object.values(localStorage).join());
+  const play = await openPlayground(page, urlOf(site));
+  await expect(play.script).toHaveValue(/\nwait (?!2[01]s)\w+\n$/);
+  expect(await saved()).not.toContain("wait");
+  await play.fault("kill").click();
+  await expect(play.script).toHaveValue(/\nkill A\nwait \w+\n$/);
+  expect(await saved()).toContain("kill A");
+});
+
+test("a saved script, a shared one and reduced motion wait, and a fault plays on", async ({
+  page, site,
+}) => {
+  const expectWaiting = async (script) => {
+    await expect(play.element).toHaveJSProperty("state", "own");
+    await expect(play.button("run.run")).toBeVisible();
+    await expect(play.script).toHaveValue(script);
+  };
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const play = await openPlayground(page, urlOf(site));
+  await expectWaiting(/\nwait 20s\n$/);
+  await play.open("play.share");
+  const link = await page.getByLabel(play.t("play.link"), { exact: true }).inputValue();
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto(link);
+  await page.reload();
+  await expectWaiting(/\nwait 20s\n$/);
+
+  const mine = "config mode=kafka replicas=3\nload 1/s\nwait 2s\n";
+  await play.script.fill(mine);
+  await page.reload();
+  await expectWaiting(mine);
+  await play.fault("kill").click();
+  await expect(play.script).toHaveValue(/\nkill A\nwait \w+\n$/);
+  await expect(play.button("player.pause")).toBeVisible();
+});
+
+test("the tabs are on a laptop's first screen, and each brings up its pane", async ({
+  page, site,
+}) => {
+  await page.setViewportSize(SCREENS.desktop);
+  for (const path of ["en/playground.html", "playground.html"]) {
+    const { element, button } = await openPlayground(page, site.url + path);
+    await button("player.pause").waitFor();
+    await expect(element.getByRole("tablist")).toBeInViewport(WHOLE);
+    await element.getByRole("tab").last().click();
+    await expect(element.getByRole("tabpanel")).toBeInViewport({ ratio: 0.99 });
+  }
 });

@@ -73,11 +73,13 @@ export async function openStepMode(page, url) {
 export async function usePlaygrounds(page, lang) {
   await unfold(page);
   for (const element of await page.locator("klog-playground").all()) {
-    const { button, status, alert } = playgroundOf(element, lang);
+    const { button, status, alert, script } = playgroundOf(element, lang);
     const first = element.locator(".bar .action button[aria-disabled=false]:visible").first();
     const result = () => element.evaluate(({ result }) => result && [result.script, result.errors]);
     await element.scrollIntoViewIfNeeded();
     if (await element.getAttribute("data-layout") === "window") {
+      await button("player.pause").or(button("run.run")).waitFor();
+      await script.focus(); // which pauses a first visit
       await button("run.run").click();
       await button("player.pause").click();
       await button("cluster.window.steps").click();

@@ -21,6 +21,7 @@ import { ClockTransport } from "./transport.js";
  * @property {Actions} actions
  * @property {boolean} [hasGoal] the engine has to judge the script whenever it pauses
  * @property {boolean} [hasGuide] the next step leads, and Run is a quiet button
+ * @property {boolean} [runsAfterPress] a press starts a paused cluster, so that its effect shows
  * @property {() => void} [onRun] the reader has pressed Run
  * @property {() => void} startAgain once the script has reached the engine's limit
  */

@@ -47,6 +47,8 @@ export class Runner {
   #wake = () => {};
   /** Undo has the script from before these ticks. */
   #isRemembered = false;
+  /** The page started this stretch, and the reader has pressed nothing. So it is not saved. */
+  #isUnasked = false;
   /** @type {{ script: string, by: "press" | "limit" } | null} why it last stood still */
   #halt = null;
   /** @type {Promise<unknown> | null} a reply that the reader has to wait for */
@@ -110,7 +112,7 @@ export class Runner {
     this.#speed = speed;
   }
 
-  async start() {
+  async start({ isUnasked = false } = {}) {
     const session = this.#session;
     this.#options.onRun?.();
     if (!this.#isCurrent || session.cue || !session.verdict) {
@@ -121,6 +123,7 @@ export class Runner {
     if (!this.isOffered || this.isRunning) return;
     this.#isLive = false;
     this.#isRemembered = false;
+    this.#isUnasked = isUnasked;
     this.pacer.run();
     void this.#options.context.controller.run((call) => this.#drive(call));
   }
@@ -183,7 +186,9 @@ export class Runner {
       return isRunning && !reply.isLimit ? this.#mention(reply.refusal) : this.#refuse(reply);
     }
     const wasWatching = pacer.clock?.followsClock && !pacer.clock.isPress;
+    const runsOn = wasWatching || edit === "button" && this.#options.runsAfterPress;
     this.#isRemembered = false;
+    this.#isUnasked = false;
     this.#isLive = true;
     this.#take(reply, edit !== "undo" && reply.script !== this.#session.script);
     const { steps } = this.#player.playhead.recording;
@@ -195,7 +200,7 @@ export class Runner {
     pacer.scrubTo(Infinity);
     if (isRunning) return pacer.run();
     if (this.isOffered) this.#halt = { script: reply.script, by: "press" };
-    if (this.isOffered && wasWatching) void this.start();
+    if (this.isOffered && runsOn) void this.start();
     else this.#announce(null);
   }
 
@@ -259,6 +264,7 @@ export class Runner {
     const reply = await session.request({ edit: "run", ms, ...this.continuation() }, { signal });
     signal.throwIfAborted();
     if (session.script !== script || session.cue?.range) return;
+    if (this.#isUnasked && !this.isRunning) return; // the reader may be in the editor by now
     if ("refusal" in reply) return this.#refuse(reply);
     const wasRunning = this.isRunning;
     const wasPausedAtEnd = !wasRunning && this.#player.isAtEnd;
@@ -295,7 +301,7 @@ export class Runner {
     const isPartial = "from" in reply;
     // A replay can take seconds. If a reply only adds to the story, Undo finds its picture there.
     const rewind = isPartial ? () => this.pacer.scrubTo(endMs, length) : undefined;
-    this.#session.advance(reply, { isUndoable, rewind });
+    this.#session.advance(reply, { isUndoable, rewind, isUnsaved: this.#isUnasked });
     const { shown } = this.#session;
     if (!isPartial || !shown?.story) return;
     recording.append(shown.story, shown.steps);

@@ -57,6 +57,7 @@ export class Evidence {
    * @param {number | null} [options.clockMs] the time of day at the start of the story
    * @param {(width: number) => Layout | null} [options.timeline] the player's own charts, which
    *   the card does not repeat
+   * @param {boolean} [options.scrollsIntoView] when a tab is chosen, since only the tabs may show
    */
   constructor(player, pacer, options) {
     const draw = () => this.#surface.draw();
@@ -139,7 +140,7 @@ export class Evidence {
 
   #tabsView() {
     const t = this.#t;
-    const tabs = TABS.map((tab) => button(t(`evidence.tab.${tab}`), () => this.open(tab),
+    const tabs = TABS.map((tab) => button(t(`evidence.tab.${tab}`), () => this.#choose(tab),
       { "role": "tab", "aria-selected": tab === this.#tab,
         "tabindex": tab === this.#tab ? 0 : -1 }));
     return h("div",
@@ -150,6 +151,12 @@ export class Evidence {
   open(tab) {
     this.#tab = tab;
     this.#surface.draw();
+  }
+
+  /** @param {Tab} tab */
+  #choose(tab) {
+    this.open(tab);
+    if (this.#options.scrollsIntoView) this.#surface.element?.scrollIntoView({ block: "nearest" });
   }
 
   get #followsLog() {
@@ -183,7 +190,7 @@ export class Evidence {
     event.preventDefault();
     event.stopPropagation(); // The player and slide decks also use these keys.
     const index = (to + TABS.length) % TABS.length;
-    this.open(TABS[index] ?? this.#tab);
+    this.#choose(TABS[index] ?? this.#tab);
     event.currentTarget.querySelectorAll("button")[index]?.focus();
   };
 }

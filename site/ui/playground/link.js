@@ -25,6 +25,10 @@ export class Link {
     return this.#problem;
   }
 
+  get isInAddress() {
+    return this.#script !== undefined;
+  }
+
   /** Shows the link's script. It is only saved once the reader changes it. */
   open() {
     const { t, context, source, session } = this.#parts;
@@ -53,7 +57,7 @@ export class Link {
   /** Takes the link out of the address, or a reload would undo the reader's change. */
   close() {
     this.#problem = "";
-    if (this.#script === undefined) return;
+    if (!this.isInAddress) return;
     history.replaceState(history.state, "", withoutShare(location.href));
   }
 

@@ -138,7 +138,7 @@ export class Playground {
     if (session.answer || session.presses.length > 0) return;
     if (waitsForReader(this.#source, session)) session.preview(() => this.#opening);
     else if (this.#context.host.present) void this.open();
-    else void session.replay();
+    else void session.replay().then((result) => result && this.#windowLayout?.runIfUntouched());
   }
 
   /** An exercise opens where the reader has to act, after the script. */
@@ -241,13 +241,15 @@ export class Playground {
       context, player, session: this.#session, actions: this.#actions,
       hasGoal: this.#source.goal !== "",
       hasGuide: this.#guide?.hasSteps ?? false,
+      runsAfterPress: this.#windowLayout !== null,
       onRun: () => this.#check.close(),
       startAgain: () => this.reset(),
     });
     this.#cluster = cluster;
     if (!context.cluster || !this.#source.views.includes("evidence")) return;
     this.#evidence = new context.cluster.Evidence(player, cluster.runner.pacer,
-      { timeline: (width) => cluster.transport.chartLayout(width) });
+      { timeline: (width) => cluster.transport.chartLayout(width),
+        scrollsIntoView: this.#windowLayout !== null });
   }
 
   #loadOptions() {

@@ -52,6 +52,14 @@ export class WindowLayout {
     });
   }
 
+  /** Starts the page's own cluster. A saved or shared script waits, since Run would add to it. */
+  runIfUntouched() {
+    const { context: { host }, session, link, cluster } = this.#panels.parts;
+    const isTouched = session.isChanged || link.isInAddress || host.matches(":focus-within");
+    if (isTouched || window.matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+    void cluster()?.runner.start({ isUnasked: true });
+  }
+
   /** What stands beside the picture on the whole screen. */
   slideSide() {
     const { player, cluster } = this.#panels.parts;

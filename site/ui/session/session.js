@@ -211,11 +211,14 @@ export class ScriptSession {
   /**
    * Takes a reply that the clock has accepted. It gets no verdict until the next run.
    * @param {PlaygroundAnswer | PartialAnswer} reply
-   * @param {{ isUndoable: boolean, rewind: (() => void) | undefined }} undo
+   * @param {{ isUndoable: boolean, rewind: (() => void) | undefined, isUnsaved?: boolean }} how
    */
-  advance(reply, { isUndoable, rewind }) {
+  advance(reply, { isUndoable, rewind, isUnsaved }) {
     if (isUndoable) this.#draft.remember(this.stepsBegun, rewind);
-    this.#draft.save(reply.script);
+    if (isUnsaved) {
+      this.#draft.show(reply.script, false);
+      this.#context.update();
+    } else this.#draft.save(reply.script);
     if ("from" in reply) return this.#runs.extend(reply);
     this.#runs.answer = reply;
     this.#display(reply, null);
