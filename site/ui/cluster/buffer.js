@@ -7,6 +7,7 @@ import { tintOf } from "../stage/marks.js";
 import { DASHED, glyph, label, rect } from "../stage/shapes.js";
 import { measure } from "../stage/text.js";
 import { indexOf } from "./long-moment.js";
+import { longestWaitView } from "./longest-wait.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Box } from "../stage/geometry.js" */
@@ -191,12 +192,14 @@ export function bufferView(t, moment, panel) {
   const title = t("cluster.records.title", { name: cast.fit(cast.nameOf(sender.actor), 70) });
   const percent = Math.floor(100 * sender.bufferBytes / sender.bufferLimit);
   const level = sender.full ? t("cluster.records.full") : `${percent}%`;
-  const titles = !sender.full && percent === 0 ? [title]
-    : [`${title}: ${level} ${t("cluster.records.bytes", sender)}`, `${title}: ${level}`];
+  const short = t("cluster.records.title.short");
+  const titles = !sender.full && percent === 0 ? [title, short]
+    : [`${title}: ${level} ${t("cluster.records.bytes", sender)}`, `${title}: ${level}`,
+      `${short}: ${level}`];
   const isEmpty = batches.length + others.length === 0;
   const colour = sender.full ? "cut" : "ink";
-  const emptyView = (/** @type {Box} */ box) =>
-    label(t("cluster.records.empty"), box.x + box.w / 2, middleOf(box), { colour: "soft" });
+  const emptyView = (/** @type {Box} */ box) => longestWaitView(t, moment, sender.actor, box)
+    ?? label(t("cluster.records.empty"), box.x + box.w / 2, middleOf(box), { colour: "soft" });
   if (panel.h >= PILE.from) {
     const well = { x, y: panel.y + 40, w: row.w, h: panel.h - 48 };
     return h("g", { "data-panel": "buffer" },

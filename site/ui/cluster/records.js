@@ -45,7 +45,7 @@ export class Records extends Stage {
   panelView(moment) {
     const { cast: { uses }, layout: { panel, buffer }, state } = moment;
     if (buffer) return bufferView(this.t, moment, buffer);
-    return panel && uses.has("buffer-panel") && state.lookups.size === 0
+    return panel && uses.has("buffer-panel") && !uses.has("lag-pile") && state.lookups.size === 0
       ? bufferView(this.t, moment, panel) : super.panelView(moment);
   }
 }

@@ -35,6 +35,7 @@ import { tracksOf } from "./tracks.js";
  * @property {PlayStep[]} [steps]
  * @property {Record<string, string>} [icons]
  * @property {boolean} [hasBytes]
+ * @property {boolean} [hasLag]
  * @property {Recording[]} [peers] other runs, for which the axes leave room
  */
 /**

@@ -254,7 +254,8 @@ export class Playground {
 
   #loadOptions() {
     const { icons, views } = this.#source;
-    return { icons, hasBytes: views.includes("batch"), peers: this.#guide?.slider?.peers ?? [] };
+    return { icons, hasBytes: views.includes("batch"), hasLag: views.includes("lag"),
+      peers: this.#guide?.slider?.peers ?? [] };
   }
 
   /** @param {Display} display */

@@ -17,7 +17,7 @@ import { readSlider, sliderMistake } from "./slider-markup.js";
 /** The controls that the page carries out, and so the engine's table does not list. */
 const PAGE_CONTROLS = ["play", "undo", "reset", "examples", "share", "download", "embed"];
 const VIEWS = ["picture", "log", "cluster", "evidence", "script", "transcript", "expected", "bytes",
-  "batch", ...Object.keys(SWEEPS)];
+  "batch", "lag", ...Object.keys(SWEEPS)];
 const DEFAULTS = {
   controls: "record send drop-ack retry crash restart play undo reset",
   views: "picture script bytes",

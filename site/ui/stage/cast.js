@@ -43,6 +43,8 @@ export class Cast {
     this.dedupSteps = new Set();
     /** the highest min bytes or max bytes of a fetch */
     this.fetchLimit = 0;
+    /** of a group in one partition */
+    this.highestLag = 0;
     /** @private */
     this.events = recording.events;
     /** @private how many of them it has read; -1 before the first time */
@@ -211,6 +213,7 @@ export class Cast {
     if ((table === "records" || table === "assignments" || table === "lags") && set.partition) {
       this.busy.add(topicOf(set.partition));
     }
+    if (table === "lags") this.highestLag = Math.max(this.highestLag, Number(set.lag ?? 0));
     if (table === "producers") this.transactional.add(id);
     if (table === "senders" && set.sendsDeadLetters) this.deadLetterProducers.add(id);
     if (table === "assignments" && set.partition) {

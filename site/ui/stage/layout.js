@@ -47,7 +47,8 @@
  * @property {Box | null} [outside] what has happened outside Kafka
  * @property {Box | null} [legend]
  * @property {Box} [buffer] within the producer's card
- * @property {Box} [panel] batches to scale, for a fetch or a lookup
+ * @property {Box} [panel] at the foot, for a quantity that is drawn to scale
+ * @property {string} [panelName] which quantity that is
  *
  * @property {(moment: Moment) => Wire[]} wires all but the followers'
  * @property {(from: Box, to: Box, leader?: Box) => Point[] | null} route between two servers

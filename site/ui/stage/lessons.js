@@ -18,7 +18,8 @@ import { label, rect } from "./shapes.js";
  */
 
 /** @type {[unit: string, ms: number][]} */
-const UNITS = [["days", 86_400_000], ["hours", 3_600_000], ["minutes", 60_000], ["seconds", 1000]];
+export const UNITS =
+  [["days", 86_400_000], ["hours", 3_600_000], ["minutes", 60_000], ["seconds", 1000]];
 /** Batches up to this size share one scale, so that the header is seen to stay the same. */
 const BAR_BYTES = 120;
 

@@ -41,6 +41,23 @@ function verdictOf(t, { waiting }, fetch) {
 }
 
 /**
+ * Draws flags over a box, with their poles through it.
+ * @param {{ texts: string[], at: number }[]} limits
+ * @param {number} span the value at the box's right edge
+ * @param {Box} box
+ */
+export function limitsView(limits, span, box) {
+  const boundary = (/** @type {number} */ at) =>
+    ({ x: box.x + box.w * Math.min(at / span, 1), side: at > span ? 1 : 0 });
+  /** @type {import("./flags.js").Flag[]} */
+  const specs = limits.map(({ texts, at }, i) =>
+    ({ id: "", offset: at, texts, side: i ? 1 : -1, isAbove: true, colour: "ink", isSolid: true }));
+  const flags = lineUp(specs, boundary, box.x - 2, rightOf(box) + 2)
+    .map((each) => flag(each, { ...each, foot: box.y + box.h + 4, y: box.y - 14 }));
+  return [flags.map(({ pole }) => pole), flags.map(({ banner }) => banner)];
+}
+
+/**
  * Draws bars from the left of a box, under a flag for each limit. The words of a bar keep clear of
  * the limits that cut it.
  * @param {Bar[]} bars
@@ -54,10 +71,6 @@ export function barsView(bars, limits, box, leastSpan = 0) {
     ...limits.map(({ bytes }) => Math.min(bytes * 1.1, Math.max(4 * sum, SPAN.most))));
   const xOf = (/** @type {number} */ bytes) => box.x + box.w * Math.min(bytes / span, 1);
   const cuts = limits.map(({ bytes }) => xOf(bytes));
-  const flags = lineUp(limits.map(({ texts, bytes }, i) => ({ id: "", offset: bytes, texts,
-    side: i ? 1 : -1, isAbove: true, colour: "ink", isSolid: true })),
-  (bytes) => ({ x: xOf(bytes), side: bytes > span ? 1 : 0 }), box.x - 2, rightOf(box) + 2)
-    .map((each) => flag(each, { ...each, foot: box.y + box.h + 4, y: box.y - 14 }));
   let end = 0;
   return [
     rect({ x: box.x - 3, y: box.y - 3, w: (cuts.at(-1) ?? rightOf(box) + 3) - box.x + 3,
@@ -75,7 +88,7 @@ export function barsView(bars, limits, box, leastSpan = 0) {
         text && [label(name, x + w / 2, box.y + 9, { max: w - 5 }),
           label(text, x + w / 2, box.y + box.h - 9, { weight: 600 })]);
     }),
-    flags.map(({ pole }) => pole), flags.map(({ banner }) => banner),
+    limitsView(limits.map(({ texts, bytes }) => ({ texts, at: bytes })), span, box),
   ];
 }
 

@@ -124,10 +124,11 @@ export class Stage extends Canvas {
    * @param {object} [options]
    * @param {Record<string, string>} [options.icons] glyphs, by the name of a client or group
    * @param {boolean} [options.hasBytes] notes the size of the newest batch
+   * @param {boolean} [options.hasLag] draws a group's lag as a pile
    * @param {Recording[]} [options.peers] other runs that must get the same layout
    * @param {boolean} [options.isSimplified] leaves out what the story is not about
    */
-  load(recording, { icons = {}, hasBytes, peers = [], isSimplified = false } = {}) {
+  load(recording, { icons = {}, hasBytes, hasLag, peers = [], isSimplified = false } = {}) {
     const old = this.story?.recording === recording ? this.story.cast : null;
     const isSame = old?.peers.length === peers.length && isSimplified === this.isSimplified
       && peers.every((peer) => old.peers.includes(peer));
@@ -137,6 +138,7 @@ export class Stage extends Canvas {
     chooseDetail(cast, recording, isSimplified);
     this.adapt(cast);
     if (hasBytes) cast.uses.add("batch-bytes");
+    if (hasLag && cast.uses.has("members")) cast.uses.add("lag-pile");
     this.story = { recording, cast, arrange: arrangeStory };
     this.icons = icons;
     this.kept.clear();

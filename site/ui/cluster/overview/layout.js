@@ -14,6 +14,7 @@ import { measure } from "../../stage/text.js";
  * @property {boolean} isCompact
  * @property {boolean} isSimplified
  * @property {boolean} hasHarm the picture has a row for lost and failed records
+ * @property {boolean} hasLag the pile of the lag is at its foot
  * @property {boolean} hasRestart
  * @property {number} faults how many buttons a broker has
  * @property {boolean} hasController
@@ -26,7 +27,7 @@ import { measure } from "../../stage/text.js";
  * @property {boolean} hasAdd
  * @property {boolean} hasLeave
  */
-/** @typedef {ReturnType<typeof arrange>} Layout */
+/** @typedef {ReturnType<typeof arrange> & { lag?: Box }} Layout */
 /** @typedef {ReturnType<typeof producerAt>} ProducerSeat */
 /** @typedef {ReturnType<typeof groupAt>} GroupSeat */
 

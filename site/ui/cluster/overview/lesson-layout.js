@@ -24,6 +24,7 @@ const MAX_CARD_WIDTH = 280;
 /** From this width the clients stand beside the brokers, and below it above them. */
 const WIDE_FROM = 640;
 const MIN_WIDE_HEIGHT = 360;
+const MIN_HEIGHT_OVER_LAG = 272;
 
 /** tag: the width of a partition's name. band: the height that the controller takes. */
 const WIDE = { tag: 44, gap: 8, head: 52, minRow: 54, maxRow: 112, band: 78, margin: 20 };
@@ -34,7 +35,7 @@ const CONSUMER_COLUMN = { words: 100, whole: 124 };
 const WORDS_HEIGHT = 54;
 /** Above the brokers: the height of each client, and the distance between two clients' wires. */
 const PRODUCER_ROW = 68;
-const CONSUMER_ROW = 66;
+const CONSUMER_ROW = 56;
 const WIRE_PITCH = 5;
 
 /**
@@ -152,7 +153,9 @@ export function arrangeLesson(cast, needs, width, room) {
     : Math.max(producers.length * PRODUCER_ROW, consumers.length * CONSUMER_ROW) + 4;
   const foot = isWide || needs.hasHarm ? HARM_HEIGHT : margin;
   const fixed = margin + clients + band + head + foot;
-  const least = Math.max(fixed + partitions.length * sizes.minRow, isWide ? MIN_WIDE_HEIGHT : 0);
+  const leastWide = needs.hasLag && consumers.length < MAX_CONSUMERS && producers.length === 1
+    ? MIN_HEIGHT_OVER_LAG : MIN_WIDE_HEIGHT;
+  const least = Math.max(fixed + partitions.length * sizes.minRow, isWide ? leastWide : 0);
   const height = Math.max(room, least);
   const rowsHeight = Math.min(height - fixed, partitions.length * sizes.maxRow);
   const top = margin + clients + (height - fixed - rowsHeight) / 2;

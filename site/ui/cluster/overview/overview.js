@@ -2,9 +2,11 @@
 // Like the stage, it is a picture of plain data with real controls over it.
 
 import { h } from "../../dom.js";
+import { lagHeight } from "../../stage/arrange/panel.js";
 import { Canvas, zoomFor } from "../../stage/canvas.js";
 import { Cast } from "../../stage/cast.js";
 import { coordinatorOf } from "../../stage/conditions.js";
+import { lagView } from "../../stage/lag.js";
 import { STANDARD_HEIGHT } from "../../stage/layout.js";
 import { rect } from "../../stage/shapes.js";
 import { brokersView, rowsView } from "./brokers.js";
@@ -38,7 +40,8 @@ import { describe, membersOf } from "./words.js";
 /** @typedef {{ cast: Cast, history: RunHistory }} Run */
 /**
  * @typedef {Run & { recording: Recording, icons: Record<string, string>, isKafka: boolean,
- *   runs: Run[], hidesCauses?: boolean }} Story runs: this one, and those at its slider's ends
+ *   runs: Run[], hasLag?: boolean, hidesCauses?: boolean }} Story runs: this one, and those at its
+ *   slider's ends
  */
 /** @typedef {Story & { t: Translate, state: State, count: number }} Facts after count events */
 /**
@@ -50,6 +53,7 @@ import { describe, membersOf } from "./words.js";
 const FULL_SIZE = { width: 1000, height: 330 };
 const FULL_LESSON_SIZE = { width: 762, height: 400 };
 const MIN_LOG_SCALE = 20;
+const LAG_MARGIN = 6;
 
 /** @type {(recording: Recording) => Run} */
 const runOf = (recording) => ({ cast: new Cast(recording), history: new RunHistory(recording) });
@@ -63,17 +67,22 @@ function scalesOf(runs) {
   const longestLog = Math.max(...runs.map(({ cast }) => cast.extent));
   let log = MIN_LOG_SCALE;
   while (log < longestLog) log = Math.ceil(log * 1.5);
-  return { log, pile: Math.max(...runs.map(({ history }) => history.tallestPile)) };
+  return { log, pile: Math.max(...runs.map(({ history }) => history.tallestPile)),
+    lag: Math.max(...runs.map(({ cast }) => cast.highestLag)) };
 }
 
-/** @type {typeof arrange} */
+/** @type {(...args: Parameters<typeof arrange>) => Layout} */
 function layoutOf(cast, needs, width, room) {
   const hasPortraits = needs.isSimplified && fitsLesson(cast, needs, width);
-  return hasPortraits ? arrangeLesson(cast, needs, width, room) : arrange(cast, needs, width, room);
+  const foot = needs.hasLag ? lagHeight(width) + LAG_MARGIN : 0;
+  const layout = (hasPortraits ? arrangeLesson : arrange)(cast, needs, width, room - foot);
+  if (!needs.hasLag) return layout;
+  return { ...layout, height: layout.height + foot,
+    lag: { x: LAG_MARGIN, y: layout.height, w: width - 2 * LAG_MARGIN, h: foot - LAG_MARGIN } };
 }
 
 /** @type {(story: Story, frame: Partial<Frame>) => Needs} */
-function needsOf({ cast, isKafka, runs }, frame) {
+function needsOf({ cast, isKafka, runs, hasLag = false }, frame) {
   const { controls, isCompact = false, isSimplified = false, isFile } = frame;
   const has = (/** @type {string} */ name) => !isFile && Boolean(controls?.get(name, {}));
   const isAlone = cast.brokers.length === 1;
@@ -86,6 +95,7 @@ function needsOf({ cast, isKafka, runs }, frame) {
     || isKafka && !isAlone && (!isCompact || mayFence);
   return { isKafka, isCompact, isSimplified, faults, hasController, hasControllerMenu,
     hasHarm: isSimplified && runs.some(({ history }) => history.hasHarm),
+    hasLag: hasLag && cast.uses.has("members"),
     hasRestart: has("restart"),
     hasLoad: isKafka && has("load"), hasRate: isKafka && has("rate"),
     hasCoordinator: cast.uses.has("coordinators"),
@@ -121,17 +131,17 @@ export class Overview extends Canvas {
 
   /**
    * @param {Recording} recording which may grow afterwards
-   * @param {{ icons?: Record<string, string>, peers?: Recording[] }} [options] icons: glyphs, by
-   *   the name of a client or group. peers: other runs, for which the scales leave room
+   * @param {{ icons?: Record<string, string>, peers?: Recording[], hasLag?: boolean }} [options]
+   *   as for Stage.load
    */
-  load(recording, { icons = {}, peers = [] } = {}) {
+  load(recording, { icons = {}, peers = [], hasLag = false } = {}) {
     if (recording === this.story?.recording) return;
     const run = runOf(recording);
     const { cast } = run;
     if (`${cast.partitions}` !== `${this.story?.cast.partitions}`) this.enlarged = null;
     const isKafka = recording.story.setup.some(({ table }) => table === "controllers");
     const runs = [run, ...peers.map(runOf)];
-    this.story = { ...run, recording, icons, isKafka, runs, hidesCauses: this.hidesCauses };
+    this.story = { ...run, recording, icons, isKafka, runs, hasLag, hidesCauses: this.hidesCauses };
     this.kept.clear();
   }
 
@@ -225,6 +235,7 @@ export class Overview extends Canvas {
           () => producerView(scene, id, seat))),
       [...layout.groups.values()].map((seat) => groupView(scene, seat)),
       portraitsView(scene, this),
+      layout.lag && lagView(this.t, scene, scene.scales.lag, layout.lag),
       layout.harm && harmView(scene, layout.harm));
   }
 

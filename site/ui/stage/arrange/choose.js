@@ -2,13 +2,13 @@
 
 import { lazyExtras } from "../lazy-extras.js";
 import { arrangeCircles } from "./circles.js";
-import { panelHeight, withPanel } from "./panel.js";
+import { panelOf, withPanel } from "./panel.js";
 
 /** @import { Cast } from "../cast.js" */
 /** @import { Arranger } from "../layout.js" */
 
 /** @param {Cast} cast */
-export const needsExtras = (cast) => extraArrangerOf(cast) !== null || panelHeight(cast) > 0;
+export const needsExtras = (cast) => extraArrangerOf(cast) !== null || panelOf(cast) !== null;
 
 /**
  * Until the extras have loaded, every story gets the plain layout, which is only used for a height.

@@ -7,7 +7,7 @@ import {
   COMPACT_BELOW, cardsHeight, confine, pagingOf, placeCards, placeLog, stackBrokers,
   stackPartitions, tallestCards,
 } from "./cards.js";
-import { WIDE_FROM, hasPile, isTight, panelHeight } from "./panel.js";
+import { WIDE_FROM, hasPile, isTight, panelOf } from "./panel.js";
 import { GUTTER, PILE, pileSeat, stripSeats, stripSizes, stripsHeight } from "./strips.js";
 
 /** @import { Cast } from "../cast.js" */
@@ -107,7 +107,7 @@ function divide(cast, space) {
 
   const least = menu + top + cardsHeight(cast, isNarrow || isTight(cast, width), 48)
     + stripsHeight(stripSizes(readers, isNarrow, 0)) + bottom;
-  const standard = panelHeight(cast) > 0 ? LOW_HEIGHT : STANDARD_HEIGHT;
+  const standard = panelOf(cast) !== null ? LOW_HEIGHT : STANDARD_HEIGHT;
   const height = Math.max(space.height, standard, least);
   const strips = stripSizes(readers, isNarrow, (height - least) * (isCluster ? 0.15 : 0.56));
   const room = height - menu - top - bottom - stripsHeight(strips);

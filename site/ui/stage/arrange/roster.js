@@ -98,7 +98,8 @@ function divide(cast, space) {
   const hasWiderTiles = cast.uses.has("lesson") && width >= WIDER_TILES_FROM;
   const margin = isCompact && !hasWiderTiles ? 3 : width < COMPACT_BELOW ? 6 : 16;
   const { tiles, rest } = contentsOf(cast);
-  const places = cast.uses.has("members") ? Math.max(tiles, MIN_SEATS) : tiles;
+  const hasSpareSeats = cast.uses.has("members") && !cast.uses.has("lag-pile");
+  const places = hasSpareSeats ? Math.max(tiles, MIN_SEATS) : tiles;
   const h = rest + places * (width < COMPACT_BELOW || tiles > MIN_SEATS ? 52 : 58);
   const w = isCompact ? clamp(Math.round(width * (hasWiderTiles ? 0.31 : 0.26)), 96, 140)
     : space.hasMemberButtons ? 160 + MEMBER_BUTTON : isCluster ? 168 : isShort ? 196 : 216;
