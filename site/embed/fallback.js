@@ -11,6 +11,8 @@ export class Poster {
     this.attribute = "";
     /** absolute; "" if there is none, or it failed to load */
     this.url = "";
+    /** the course has written a still picture into the element */
+    this.hasStill = false;
   }
 
   /**
@@ -18,6 +20,7 @@ export class Poster {
    * @param {HTMLElement} host
    */
   read(host) {
+    this.hasStill = slotted(host, "still").length > 0;
     const href = host.getAttribute("poster")?.trim() ?? "";
     if (href === this.attribute) return;
     this.attribute = href;
@@ -26,6 +29,7 @@ export class Poster {
 
   /** @param {string} alt */
   view(alt) {
+    if (this.hasStill) return h("slot", { name: "still" });
     const src = this.url;
     const onerror = () => {
       if (src === this.url) this.url = "";

@@ -19,8 +19,9 @@ export class Preloader {
   start() {
     const { host, view } = this.component;
     this.cancel();
-    // The front page's cluster is large, and many readers never scroll to it.
-    if (host.dataset.layout === "showcase" && !view) this.when("inView", () => this.load());
+    // Many readers never reach the front page's cluster, or open the output of its demos.
+    const isDeferred = ["showcase", "output"].includes(host.dataset.layout ?? "");
+    if (isDeferred && !view) this.when("inView", () => this.load());
     else this.load();
   }
 

@@ -38,6 +38,7 @@ startPage({ tools: [
     onDemand(async () => (await import("./http-console.js")).enableConsole)],
   ["klog-inspector",
     onDemand(async () => (await import("./inspector/inspector.js")).enableInspector)],
+  [".demos", onDemand(async () => (await import("./demo-cards.js")).enableDemoCards)],
   [".marks", onDemand(async () => (await import("./picture-key.js")).enablePictureKey)],
   ["klog-audit", onDemand(async () => (await import("./audit/audit.js")).enableAudit)],
 ] });

@@ -5,6 +5,7 @@ import { h, render } from "../ui/dom.js";
 import { loadAll } from "../ui/lazy.js";
 import { enableAudit } from "./audit/audit.js";
 import { startPage } from "./course.js";
+import { enableDemoCards } from "./demo-cards.js";
 import { enablePictureKey } from "./picture-key.js";
 import { startSearch } from "./search/results.js";
 import { parseFragment } from "./single/address.js";
@@ -90,8 +91,11 @@ class Router {
     listenUntil(this.pageLife.signal); // first, since elements add listeners when they connect
     this.replaceDocument(fresh);
     if (!page.endsWith(".html")) return;
-    startPage({ tools: [[".marks", enablePictureKey], ["klog-audit", enableAudit]],
-      single: { startSearch, loadPacked: async () => this.engine } });
+    startPage({
+      tools: [[".demos", enableDemoCards], [".marks", enablePictureKey],
+        ["klog-audit", enableAudit]],
+      single: { startSearch, loadPacked: async () => this.engine },
+    });
   }
 
   /**

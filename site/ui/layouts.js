@@ -8,8 +8,8 @@
  * @property {boolean} hasCaptions an author's notes are the sentence under the picture
  * @property {boolean} defersControls a story's transport and slider show only once they are of use
  * @property {boolean} isFitted it fills a box of a fixed height, and shows one step at a time
- * @property {"full" | "compact" | "row" | "bare"} transport in Kafka mode: all charts, one chart,
- *   one row whose details are behind "Timeline", or one chart without any buttons
+ * @property {"full" | "compact" | "row"} transport in Kafka mode: all charts, one chart,
+ *   or one row whose details are behind "Timeline"
  */
 
 /** @type {Layout} */
@@ -25,7 +25,6 @@ export const LAYOUTS = {
   embedWithSteps: { ...EMBED, transport: "compact" },
   course: { ...LESSON, defersControls: true },
   lesson: LESSON,
-  showcase: { ...LESSON, transport: "bare" },
   slide: { ...EMBED, frame: "slide", isFitted: true, transport: "compact" },
   window: { ...EMBED, frame: "window" },
 };

@@ -33,6 +33,7 @@ func (b *builder) downloads() error {
 // render returns the pages of a download. packed is the path of the engine's script, if it has one.
 func (b *builder) render(medium page.Medium, packed string) (output.Files, error) {
 	data := map[string]string{"build": b.assets.Data["build"], "packed": packed}
-	return b.sources.Render(page.Assets{Medium: medium, CSS: b.assets.CSS, JS: b.assets.JS,
-		Messages: b.assets.Messages, Search: b.assets.Search, Embed: b.assets.Embed, Data: data})
+	return b.sources.Render(page.Assets{Medium: medium, CSS: b.assets.CSS, HomeCSS: b.assets.HomeCSS,
+		JS: b.assets.JS, Messages: b.assets.Messages, Search: b.assets.Search, Embed: b.assets.Embed,
+		Data: data})
 }

@@ -50,6 +50,7 @@ func (b *builder) pageAssets() error {
 	b.assets.ScriptsAllowed = b.asset("scripts-allowed", ".js",
 		b.classic("js/scripts-allowed.js", nil))
 	b.assets.CSS = b.asset("page", ".css", b.must(b.bundler.Style("css/page.css")))
+	b.assets.HomeCSS = b.asset("home", ".css", b.must(b.bundler.Style("css/home.css")))
 	b.assets.RunsDir = runsDir
 	b.pageScripts(client)
 	return b.err

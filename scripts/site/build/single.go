@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"kaenlog/scripts/site/licences"
@@ -35,7 +36,8 @@ func (b *builder) single() (download, error) {
 			made.holds[name] = b.must(withinOneFile(name, data, rendered))
 		}
 	}
-	style, script := singleStyle(b.out[b.assets.CSS]), b.classic("js/single.js", nil)
+	style := singleStyle(slices.Concat(b.out[b.assets.CSS], b.out[b.assets.HomeCSS]))
+	script := b.classic("js/single.js", nil)
 	all := packed{Pages: map[string]string{}, CSS: string(style)}
 	for name, data := range made.holds {
 		all.Pages[name] = string(data)

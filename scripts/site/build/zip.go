@@ -34,7 +34,8 @@ func (b *builder) zip() (download, error) {
 		return download{}, err
 	}
 	files[engine], files[readFirst] = script, []byte(readFirstText)
-	for _, name := range append([]string{b.assets.CSS, licences.FileName}, b.pageFiles...) {
+	shared := []string{b.assets.CSS, b.assets.HomeCSS, licences.FileName}
+	for _, name := range append(shared, b.pageFiles...) {
 		files[name] = b.out[name]
 	}
 	for _, name := range b.assets.Search {

@@ -20,7 +20,7 @@ type Directive struct {
 }
 
 var containers = []string{
-	"quiz", "predict", "note", "guide", "answer", "exercise", "incident", "code",
+	"quiz", "predict", "note", "guide", "answer", "exercise", "incident", "code", "demos", "tools",
 }
 
 var kindDirective = ast.NewNodeKind("Directive")

@@ -10,7 +10,7 @@ import (
 
 // The cluster view is large, so the elements' views are built with and without it.
 
-var clusterMessages = []string{"cluster.", "evidence.", "incident."}
+var clusterMessages = []string{"cluster.", "evidence.", "incident.", "showcase."}
 
 // inKafkaMode returns the names of the scenarios that are in Kafka mode.
 func inKafkaMode(scenarios map[string]string) []string {

@@ -19,6 +19,8 @@
 //	:::incident NAME … :::      all of the page on-call-NAME: an alert, hints and a debrief;
 //	                            package incident reads its script, goals and changes
 //	:::incidents                a card for each incident
+//	:::demos … :::              the front page's cards of the three demos, with one Run button
+//	:::tools … :::              its cards of the playground, On call and the settings check
 //	:::key                      the stage's marks with captions
 //	:::inspector                a <klog-inspector>
 //	:::audit                    a <klog-audit>, which checks the reader's settings
@@ -39,6 +41,7 @@
 //	:::note kafka … :::         how Kafka differs; at most one under each h2
 //	:::references, :::glossary  the sources that the page cites; all terms
 //	:::route                    a card for each lesson that site/content/pages.json puts in a part
+//	:::teachers                 a line with links to the authors' page and to the downloads
 //	:::element [playground] LIST
 //	                            a table from site/embed/element.json or playground.json;
 //	                            "files" and "others" list the element's files

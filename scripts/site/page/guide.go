@@ -39,10 +39,14 @@ func (l *layout) guide(n *markdown.Directive) {
 	if err != nil {
 		l.errorf(n, "%v", err)
 	}
+	var still template.HTML
+	if l.playerLayout() == "card" {
+		still = l.still(n, g.Tracks[0].Script, g.Tracks[0].Bounds[0])
+	}
 	steps, slider := l.guideList(n, g)
 	l.add(n, block{kind: player, html: l.execute("guide", fields{"ID": id, "Anchor": anchor,
 		"Guide": g, "Preset": cmp.Or(g.Preset, g.Scenario), "Script": g.Tracks[0].Script,
-		"JSON": string(data), "Layout": l.playerLayout(), "Text": text,
+		"JSON": string(data), "Layout": l.playerLayout(), "Text": text, "Still": still,
 		"Runs": l.record(n.Arg, g), "Mark": l.markText(g.Scenario)}),
 		steps: l.execute("guide-steps", fields{"ID": id, "Steps": steps, "Slider": slider})})
 }

@@ -72,7 +72,7 @@ func (l *layout) heading(n *ast.Heading) {
 // oncePerPage lists the directives that take no argument, and that a page may have only once.
 var oncePerPage = []string{
 	"inspector", "audit", "key", "http", "references", "glossary", "deeper", "incidents",
-	"whole-demo",
+	"whole-demo", "demos", "tools", "teachers",
 }
 
 func (l *layout) directive(n *markdown.Directive) {
@@ -99,6 +99,10 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.guide(n)
 	case "exercise":
 		l.add(n, l.exercise(n))
+	case "demos":
+		l.add(n, l.demoCards(n))
+	case "tools":
+		l.add(n, l.toolCards(n))
 	case "incidents":
 		l.add(n, l.incidentList())
 	case "incident":
@@ -143,6 +147,10 @@ func (l *layout) proseDirective(n *markdown.Directive) {
 		l.add(n, block{html: l.scriptReference(n)})
 	case "element":
 		l.add(n, block{html: l.elementTable(n)})
+	case "teachers":
+		l.addID(n, "downloads")
+		l.add(n, block{html: l.execute("teachers",
+			fields{"Root": l.Root, "Downloads": l.assets.Downloads})})
 	case "route":
 		l.add(n, block{html: l.routeMap(n)})
 	case "deeper":

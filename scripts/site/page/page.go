@@ -12,6 +12,7 @@ import (
 // Assets describes the rest of the build. Paths are relative to the site root.
 type Assets struct {
 	CSS            string
+	HomeCSS        string // what only the front page needs; "" for none
 	JS             string
 	Messages       map[string]string // by language: the script with the messages that JS needs
 	RunsDir        string            // the folder for the guides' recorded runs; "" for none

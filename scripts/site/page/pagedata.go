@@ -21,6 +21,7 @@ var widgetMessages = []struct {
 	prefixes []string
 }{
 	{demoTag, []string{"demo.", "flag."}},
+	{regexp.MustCompile(`data-layout="showcase"`), []string{"showcase."}},
 	{examplesControl, exampleMessages},
 	{windowLayout, exampleMessages},
 	{regexp.MustCompile(` data-scenario="`), []string{"confirmed."}},

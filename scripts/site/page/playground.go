@@ -2,6 +2,7 @@ package page
 
 import (
 	"cmp"
+	"math"
 	"strings"
 
 	"kaenlog/engine/scenario"
@@ -40,10 +41,11 @@ func (l *layout) playground(n *markdown.Directive) block {
 	if wide {
 		layout = "window"
 	}
-	if showcase {
-		layout = "showcase"
-	}
 	script := cmp.Or(l.scenarios[name], l.scenarios[p.Example], p.Script)
+	if showcase {
+		return block{kind: player, html: l.execute("showcase",
+			fields{"Name": name, "ID": id, "Still": l.still(n, script, math.MaxInt)})}
+	}
 	transcript := scenario.Play([]byte(script), scenario.Options{Thai: l.Lang == "th"}).Text()
 	// The example's mark is part of the fallback, since the running playground has another script.
 	return block{kind: player, wide: wide, html: l.execute("playground", fields{"Name": name,

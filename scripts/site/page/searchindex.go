@@ -214,7 +214,8 @@ func (d *document) codeEntries() (all []SearchEntry) {
 // show a wrong answer or give the right one away.
 func (d *document) searchText(n ast.Node) (text string) {
 	dir, isDirective := n.(*markdown.Directive)
-	hasProse := !isDirective || slices.Contains([]string{"guide", "answer", "note"}, dir.Name)
+	withProse := []string{"guide", "answer", "note", "tools"}
+	hasProse := !isDirective || slices.Contains(withProse, dir.Name)
 	if !hasProse || isChoiceList(n) {
 		return ""
 	}

@@ -3,6 +3,7 @@
 
 import { expect } from "@playwright/test";
 
+import { demoCardsOn } from "../support/demo-cards.js";
 import { listen, oneLetterOff, quiet, test } from "../support/disk.js";
 import { misfits } from "../support/fit.js";
 import { demoOn, identical, languages, sizes } from "../support/fixture.js";
@@ -228,6 +229,12 @@ test("back leads to the same words where notes above them were open",
 
 const lang = "th";
 const { path } = languages[lang];
+
+test("the front page runs its three demos", async ({ page, disk }) => {
+  await page.goto(disk.singleURL(`#/${path}index.html`));
+  await demoCardsOn(page, lang).runAll();
+  await expect(page.locator(".home-cards").first()).toHaveCSS("display", "grid");
+});
 
 test("the keyboard alone leads from the first page to a run @smoke", async ({ page, disk }) => {
   await page.goto(disk.singleURL(`#/${path}index.html`));

@@ -44,7 +44,8 @@ test("every page's links and files are there", async ({ disk }) => {
 });
 
 // The site has the same script, so these only need to reach the engine in every way.
-for (const { file, lang } of pages.filter((each) => /^(recovery|en\/playground)/.test(each.file))) {
+const SAMPLES = /^(index|recovery|en\/playground)/;
+for (const { file, lang } of pages.filter((each) => SAMPLES.test(each.file))) {
   const details = exhaustiveIf(file === "recovery.html"); // the single file runs this chapter
   test(`${file}: all of it works from a disk`, details, async ({ page, disk }) => {
     test.slow();

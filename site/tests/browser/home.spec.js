@@ -2,6 +2,7 @@
 
 import { expect } from "@playwright/test";
 
+import { demoCardsOn } from "../support/demo-cards.js";
 import { saveData, test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
@@ -18,8 +19,9 @@ const savedScripts = (page) => page.evaluate(() =>
 async function openCluster({ page, site }) {
   await page.goto(`${site.url}en/index.html#cluster`);
   const cluster = playgroundOf(page.locator("#playground-kill-a-broker"));
-  const name = pattern("en", "cluster.showcase.restart");
-  return { ...cluster, kill: cluster.button("cluster.showcase.kill"),
+  const name = pattern("en", "showcase.restart");
+  return { ...cluster, kill: cluster.button("showcase.kill"),
+    sentence: cluster.element.locator(".showcase-foot > p"),
     bringBack: cluster.element.getByRole("button", { name }),
     play: cluster.button("player.play"), pause: cluster.button("player.pause") };
 }
@@ -106,12 +108,13 @@ test("the cluster runs only while it is in view, until the reader pauses it",
 
 test("with reduced motion the cluster waits; its button kills a broker and brings it back",
   async ({ page, site }) => {
-    const { kill, bringBack, play, sentence, settled } = await openCluster({ page, site });
-    await expect(sentence).toContainText("Writes are flowing");
+    const { element, kill, bringBack, play, sentence, settled } = await openCluster({ page, site });
+    await expect(sentence).toContainText("Every broker has a copy");
     await settled();
     await expect(play).toBeVisible();
     await kill.press("Enter");
-    await expect(sentence).toContainText("Writes are waiting");
+    await expect(sentence).toContainText("Orders wait at the till");
+    await expect(element).not.toContainText(/P0|partition|leader|controller|ISR/i);
     await expect(bringBack).toBeFocused();
     await bringBack.press("Enter");
     await expect(kill).toBeFocused();
@@ -122,8 +125,8 @@ test("with Save-Data the cluster's button loads the engine, and tries again afte
   async ({ page, site }) => {
     await saveData(page);
     site.spoil(WASM, missing);
-    const { element, kill, bringBack, alert } = await openCluster({ page, site });
-    await expect(element.locator("[part=picture]")).toHaveText(pattern("en", "run.download"));
+    const { sentence, kill, bringBack, alert } = await openCluster({ page, site });
+    await expect(sentence).toHaveText(pattern("en", "run.download"));
     expect(site.requests.filter((path) => WASM.test(path))).toEqual([]);
     await kill.click();
     await expect(alert).toBeVisible();
@@ -131,6 +134,68 @@ test("with Save-Data the cluster's button loads the engine, and tries again afte
     await kill.click();
     await expect(bringBack).toBeVisible();
   });
+
+for (const [path, width] of [["en/", 1366], ["", 320]]) {
+  test(`at ${width} px both players have a still picture, and the cluster takes its exact place`,
+    async ({ page, site }) => {
+      const downloads = gate();
+      site.spoil(/\.wasm$|\.json\.gz$/, downloads.hold);
+      await page.setViewportSize({ width, height: 768 });
+      await page.goto(`${site.url}${path}index.html`);
+      await expect(page.locator("#playground-retry .shop").getByText("khao soi")).toBeVisible();
+
+      const cluster = page.locator("#playground-kill-a-broker");
+      const drawing = () => cluster.evaluate((host) => {
+        const shop = host.shadowRoot.querySelector(".shop") ?? host.querySelector(".shop");
+        const { top, height } = host.getBoundingClientRect();
+        const parts = [...shop.querySelectorAll("b, small, span, path")].map((part) => {
+          const { x, y } = part.getBoundingClientRect();
+          const content = part.getAttribute("d") ?? part.textContent;
+          return [content, part.dataset.tint, Math.round(x), Math.round(y - top)];
+        });
+        return { height, parts };
+      });
+      const still = await drawing();
+      await cluster.scrollIntoViewIfNeeded();
+      await cluster.getByRole("button").first().waitFor();
+      expect(await drawing()).toEqual(still);
+      downloads.letGo();
+      await cluster.locator("[part=picture]").waitFor();
+      expect(await drawing()).toEqual(still);
+    });
+}
+
+test("one button runs the three whole demos, whose output is a press away @smoke",
+  async ({ page, site }) => {
+    await page.goto(`${site.url}en/index.html#resend`);
+    const { run, cards, verdicts, runAll } = demoCardsOn(page, "en");
+    await expect(run).toBeEnabled();
+    await expect(verdicts).toHaveText(["", "", ""]);
+    expect(site.requests.filter((path) => path.includes("part-demo."))).toEqual([]);
+    await runAll();
+    await expect(run).toBeFocused();
+    const dedup = cards.nth(1);
+    await dedup.getByText("All 64 lines").click();
+    await expect(dedup.locator(".line[data-state=same]").last()).toContainText("sending an SMS");
+    await dedup.getByRole("button", { name: text("en", "demo.tab.th") }).click();
+    await expect(dedup.getByText("คำตัดสิน").first()).toBeVisible();
+  });
+
+test("the demos' cards report a failed download, and one wrong byte", async ({ page, site }) => {
+  site.spoil(WASM, missing);
+  site.spoil(/index\.html$/, (answer) => ({ ...answer,
+    body: Buffer.from(answer.body.toString().replaceAll("sending an SMS", "sending an SOS")) }));
+  await page.goto(`${site.url}en/index.html#resend`);
+  const { run, verdicts, status, alert } = demoCardsOn(page, "en");
+  await run.click();
+  await expect(verdicts).toHaveText(Array(3).fill(/could not run/));
+  await expect(alert).toBeVisible();
+  site.mend();
+  await run.click();
+  await expect(verdicts).toHaveText([/identical/, /different/, /identical/]);
+  await expect(status).toHaveText("Identical: 2 of 3 demos.");
+  await expect(alert).toBeHidden();
+});
 
 test("the menu of pages closes on Escape and leads to the picture key", async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 640 });

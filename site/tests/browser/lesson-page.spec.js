@@ -127,7 +127,9 @@ test("the picture stays on the page in a wide, low window", async ({ page, site 
 test("a demo's values line up in both languages", async ({ page, site }) => {
   for (const path of ["", "en/"]) {
     await page.goto(`${site.url}${path}index.html#resend`);
-    const values = page.locator(".pairs span:last-child");
+    await page.locator("#dedup-resend summary").click();
+    await page.locator("#dedup-resend klog-demo").scrollIntoViewIfNeeded();
+    const values = page.locator("[data-section=resend] .pairs span:last-child");
     await expect(values).toHaveText([/^\s*DUPLICATE/, "7", /^\s*10/]);
     expect(new Set(await values.evaluateAll((all) => all.map((e) => e.offsetLeft))).size).toBe(1);
   }

@@ -3,6 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { unfold } from "./chapter.js";
+import { demoCardsOn } from "./demo-cards.js";
 import { demoOf, identical } from "./fixture.js";
 import { useGuides } from "./guide.js";
 import { pattern, text } from "./messages.js";
@@ -26,6 +27,8 @@ async function forEach(all, act) {
  */
 export async function runDemos(page, lang) {
   await unfold(page);
+  const { cards, runAll } = demoCardsOn(page, lang);
+  if (await cards.count() > 0) return runAll();
   await forEach(page.locator("klog-demo"), async (element) => {
     const { run, status } = demoOf(element, lang);
     await run.click();

@@ -175,9 +175,9 @@ export class ClockTransport {
    * @param {number} width
    */
   #placeButtons(width) {
-    const { transport, isFitted } = this.#player.layout;
+    const { isFitted } = this.#player.layout;
     const { isOffered, isPrimary, pacer } = this.#runner;
-    if (!pacer.hasAxis || transport === "bare") return {};
+    if (!pacer.hasAxis) return {};
     const own = this.#buttons();
     if (isFitted) return { buttons: isOffered && own[0] };
     if (!this.#isCompact) return { buttons: [own, this.#extra] };

@@ -9,7 +9,7 @@ import { h } from "../dom.js";
 import { EmbedPanel } from "../embed-this/panel.js";
 import { frame } from "../frame.js";
 import { shorten, translator } from "../i18n.js";
-import { chooseLayout } from "../layouts.js";
+import { chooseLayout, placementOf } from "../layouts.js";
 import { fullScreenButton } from "../present/full-screen-button.js";
 import { slide } from "../present/slide.js";
 import { hexDump, sectionsView } from "./output.js";
@@ -52,7 +52,10 @@ export class Demo {
     this.previews = {};
     const hasEvents = this.data.sections.some(({ id, hasEvents: has }) =>
       has && (!this.host.section || id === this.host.section));
-    this.story = hasEvents ? new DemoStory(this.t, this.host.section, context.update) : null;
+    /** on the front page, which has one Run button for all its demos */
+    this.isOutputOnly = placementOf(this.host) === "output";
+    const hasStory = hasEvents && !this.isOutputOnly;
+    this.story = hasStory ? new DemoStory(this.t, this.host.section, context.update) : null;
     /** the language of the visible tab */
     this.tab = context.lang;
     this.isExact = false;
@@ -208,6 +211,9 @@ export class Demo {
     if (!this.outputs && !host.preview) return null;
     const output = this.outputs?.[tab]
       ?? (this.previews[tab] ??= compareOutput(data, tab, host.section));
+    if (this.isOutputOnly) {
+      return h("div", { class: "lesson printed" }, this.tabsView(), this.outputView(output));
+    }
     return this.placesControls ? this.lessonView(output) : this.embeddedView(output);
   }
 

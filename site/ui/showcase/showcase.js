@@ -2,17 +2,17 @@
 // only while the reader can see it, and saves nothing, so every visit starts afresh.
 
 import { Actions } from "../actions.js";
-import { Cluster } from "../cluster/index.js";
+import { Runner } from "../cluster/runner.js";
 import { button, statusLine } from "../controls.js";
 import { h } from "../dom.js";
-import { frame } from "../frame.js";
 import { translator } from "../i18n.js";
-import { LAYOUTS } from "../layouts.js";
 import { Player } from "../player/player.js";
 import { tool } from "../player/transport.js";
 import { NO_STEPS } from "../present/walks.js";
 import { ScriptSession } from "../session/session.js";
 import { showRefusal, showRun } from "../show-run.js";
+import { shopView } from "./picture.js";
+import { sentenceOf, shopOf } from "./shop.js";
 
 /** @import { Source } from "../source/source.js" */
 /** @import { Call, Context, View } from "../types.js" */
@@ -35,20 +35,22 @@ export class Showcase {
    * @param {Source} source
    */
   constructor(context, source) {
-    const player = new Player(translator(context.lang),
-      { layout: LAYOUTS.showcase, onMove: context.update });
+    const player = new Player(translator(context.lang), { onMove: context.update });
     const session = new ScriptSession({ context, lesson: source, hooks: {
       stepsBegun: () => player.stepsBegun,
-      onDisplay: (display) => showRun(player, display, { icons: source.icons }),
+      onDisplay: (display) => showRun(player, display, {}),
       onRefusal: (text) => showRefusal(player, text),
     } });
-    // For the preset's faults, the picture would draw a menu on each broker.
     const actions = new Actions({ controls: ["run"], menus: [] }, session, player);
     const startAgain = () => void this.#startAgain();
     this.#context = context;
     this.#player = player;
     this.#session = session;
-    this.#runner = new Cluster({ context, session, player, actions, startAgain }).runner;
+    this.#runner = new Runner({ context, session, player, actions, startAgain }, () => {});
+    const { pacer } = this.#runner;
+    pacer.drawWhileRunning({ input: ({ count }) => count, draw: context.update });
+    player.equip({ pacer });
+    session.attachClock(this.#runner);
   }
 
   /** The runner pauses by itself when the element or the tab is hidden. */
@@ -94,14 +96,17 @@ export class Showcase {
   }
 
   render() {
-    const { controller, hint } = this.#context;
+    const { controller, hint, poster } = this.#context;
+    const { t, recording } = this.#player;
+    const shop = recording && shopOf(this.#tables);
     const progress = controller.isBusy ? controller.status : hint();
-    const row = h("div", { class: "showcase-buttons" }, this.#mainButton(), this.#pauseButton());
-    return frame({
-      state: "showcase lesson",
-      player: [row, this.#player.view({ empty: h("p", null, progress) })],
-      details: controller.state === "failed" && statusLine(controller),
-    });
+    const sentence = this.#runner.isAtLimit ? t("showcase.ended") : shop && sentenceOf(t, shop);
+    return h("div", null, shop ? shopView(t, shop) : poster(),
+      h("div", { class: "showcase-foot" },
+        h("p", null, !shop && progress, h("span", { role: "status" }, sentence)),
+        this.#mainButton(), this.#pauseButton()),
+      controller.state === "failed"
+        && h("div", { class: "showcase-failure" }, statusLine(controller)));
   }
 
   #mainButton() {
@@ -111,7 +116,7 @@ export class Showcase {
       return button(t("cluster.player.again"), () => this.#startAgain(), props);
     }
     const dead = this.#deadBroker();
-    const label = dead ? t("cluster.showcase.restart", dead) : t("cluster.showcase.kill");
+    const label = dead ? t("showcase.restart", dead) : t("showcase.kill");
     return button(label, () => this.#killOrRestart(), props);
   }
 

@@ -1,6 +1,5 @@
 // The views of the front page's running cluster.
 
-import { styles as clusterStyles } from "../cluster/index.js";
 import { readSource } from "../source/source.js";
 import { Showcase } from "./showcase.js";
 import styles from "./showcase.css";
@@ -11,5 +10,5 @@ import styles from "./showcase.css";
 export const withShowcase = (views) => ({
   ...views,
   playground: async (context, call) => new Showcase(context, await readSource(context, call)),
-  loadedStyles: () => [...views.loadedStyles(), clusterStyles, styles],
+  loadedStyles: () => [...views.loadedStyles(), styles],
 });
