@@ -42,6 +42,8 @@ export class RunHistory {
     /** one of the HARMS happens at some time */
     this.hasHarm = false;
     this.hasRisingLag = false;
+    /** of any one consumer */
+    this.highestLag = 0;
     /** @private */
     this.events = recording.events;
     /** @private how many events have been read */
@@ -102,6 +104,7 @@ export class RunHistory {
         this.hasHarm ||= HARMS.some((name) => set?.[name]);
       } else if (table === "members") {
         this.hasRisingLag ||= set?.trend === "rising";
+        this.highestLag = Math.max(this.highestLag, Number(set?.lag ?? 0));
       } else if (table === "records" && (set?.exception || set?.abandoned)) {
         for (const wait of this.openWaits.values()) wait.hasFailure = true;
       }

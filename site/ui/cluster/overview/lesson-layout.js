@@ -35,7 +35,7 @@ const CONSUMER_COLUMN = { words: 100, whole: 124 };
 const WORDS_HEIGHT = 54;
 /** Above the brokers: the height of each client, and the distance between two clients' wires. */
 const PRODUCER_ROW = 68;
-const CONSUMER_ROW = 56;
+const CONSUMER_ROW = 66;
 const WIRE_PITCH = 5;
 
 /**

@@ -16,6 +16,8 @@ import { memberWords, membersOf, rateText } from "./words.js";
 
 const NAME_SIZE = 15;
 const LINE_HEIGHT = 17;
+/** The least lag that fills a bar, so that a small one looks small. */
+const MIN_LAG_SCALE = 30;
 
 /**
  * Draws a line of a portrait's words. Line 0 is its name.
@@ -94,8 +96,8 @@ function producerView(scene, id, portrait, pile, room) {
 }
 
 /**
- * Returns the two lines under a consumer's name. Its rate and its lag would distract from a story
- * in which it always keeps up.
+ * Returns the two lines under a consumer's name, and how full its bar of lag is. Its rate and its
+ * lag would distract from a story in which it always keeps up. A pile of the lag replaces the bar.
  * @param {Scene} scene
  * @param {string} id
  */
@@ -104,14 +106,22 @@ function consumerWords(scene, id) {
   const { status, colour } = memberWords(scene, id);
   const isWell = colour === "ink";
   const showsLag = !isKafka || runs.some(({ history }) => history.hasRisingLag);
-  const { rate } = state.members.get(id) ?? {};
+  const { rate, lag = 0 } = state.members.get(id) ?? {};
+  const scale = Math.max(MIN_LAG_SCALE, ...runs.map(({ history }) => history.highestLag));
   const pace = rateText(t, rate);
   return {
     role: showsLag && rate ? [t("cluster.overview.handling", { rate: pace }), pace]
       : t("stage.role.consumer"),
     status: isWell && !showsLag ? "" : status,
+    lagPart: showsLag && !scene.layout.lag ? Number(lag) / scale : 0,
     look: isWell ? { colour: "soft" } : { colour, weight: 700 },
   };
+}
+
+/** @type {(portrait: Portrait, part: number, colour: string) => Child} */
+function lagBarView({ words }, part, colour) {
+  const track = { x: words.x + 4, y: words.y + 3 * LINE_HEIGHT + 2, w: words.w - 8, h: 9 };
+  return [rect(track, 3, "sheet", "hair"), rect({ ...track, w: track.w * part }, 3, colour)];
 }
 
 /**
@@ -137,6 +147,7 @@ export function portraitsView(scene, canvas) {
       faceView(scene, id, portrait, portrait.words.w),
       lineView(portrait, 1, words.role, { colour: "soft" }),
       lineView(portrait, 2, words.status, words.look),
+      words.lagPart > 0 && lagBarView(portrait, words.lagPart, words.look.colour),
     ]);
   });
 }
