@@ -39,10 +39,18 @@ func TestAPlayerStaysBesideTheProseAroundIt(t *testing.T) {
 		`<p class="guide-step is-switch"><span class="guide-label">Idempotent</span>`,
 		`<div class="exhibits">`,
 		`<klog-playground id="playground-retry" preset="retry" script="send egg`, `data-layout="card"`,
-		`data-guide="{"steps":`, "> resend", "</klog-playground>",
+		`data-guide="{"steps":`, `<div slot="still"`, ">egg</span></div>", "</klog-playground>",
 		`<div class="words after">`, "<p>After.</p>",
 		part+"<p>Introduction.</p>", `data-layout="pinned"`, "<p>More.</p>",
 		part+`<h3 id="sub">`, `id="playground-free"`)
+}
+
+func TestAGuideInASectionFallsBackOnItsTranscript(t *testing.T) {
+	page, err := renderGuide(t, testGuide, "## Two {#two}\n\n"+testSteps)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wants(t, page, `data-layout="pinned"`, "> resend", "</klog-playground>")
 }
 
 func TestAGuideCanKeepItsReleasedID(t *testing.T) {

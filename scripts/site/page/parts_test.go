@@ -123,10 +123,10 @@ func TestPagesLeadToEachOtherInTheOrderOfTheList_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderTestSite(t)
 	wants(t, string(pages["en/lesson.html"]),
-		`<link rel="alternate" hreflang="th" href="../lesson.html">`, `<nav class="pages card"`,
-		`<li><a href="index.html">Look inside`,
+		`<link rel="alternate" hreflang="th" href="../lesson.html">`, `<a href="index.html"`,
+		`<nav class="pages card"`, `<li><a href="glossary.html">Glossary</a></li>`,
 		`<li><a href="lesson.html" aria-current="page">What is left?`,
-		`<li><a href="glossary.html">Words</a></li>`, `<a class="lang-switch" href="../lesson.html"`,
+		`<a class="lang-switch" href="../lesson.html"`,
 		`<nav class="turn"`, `<a class="turn-prev" rel="prev" href="index.html">`,
 		`<a class="turn-next" rel="next" href="glossary.html"><span>Next</span> <span>Words</span></a>`)
 	if page := string(pages["index.html"]); strings.Contains(page, "turn-prev") ||

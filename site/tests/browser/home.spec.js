@@ -162,6 +162,7 @@ for (const [path, width] of [["en/", 1366], ["", 320]]) {
       downloads.letGo();
       await cluster.locator("[part=picture]").waitFor();
       expect(await drawing()).toEqual(still);
+      await expect(cluster.getByRole("button").last()).toBeInViewport({ ratio: 1 });
     });
 }
 

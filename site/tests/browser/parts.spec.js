@@ -38,16 +38,16 @@ test("a chapter fetches each part when it is opened @smoke", async ({ page, site
   for (const part of ["cluster", "demo", "saver"]) expect(partsOf(site)).not.toContain(part);
 });
 
-for (const [name, part] of [["index", "runner"], ["10-groups", "cluster"]]) {
+for (const name of ["index", "10-groups"]) {
   test(`${name} fetches the cluster view when the reader scrolls to it`, async ({ page, site }) => {
     await openChapter({ page, site }, name);
-    expect(partsOf(site)).not.toContain(part);
+    expect(partsOf(site)).not.toContain("cluster");
     await page.locator("[views~=cluster], [data-layout=showcase]").first()
       .evaluate((host) => {
         host.closest("details")?.setAttribute("open", "");
         host.scrollIntoView();
       });
-    await expect.poll(() => partsOf(site)).toContain(part);
+    await expect.poll(() => partsOf(site)).toContain("cluster");
   });
 }
 

@@ -2,3 +2,4 @@
 
 export { default as styles } from "./cluster.css";
 export { Cluster } from "./cluster.js";
+export { Runner } from "./runner.js";

@@ -2,7 +2,8 @@
 // only while the reader can see it, and saves nothing, so every visit starts afresh.
 
 import { Actions } from "../actions.js";
-import { Runner } from "../cluster/runner.js";
+// Importing runner.js itself would split the cluster's part, and make the chapters heavier.
+import { Runner } from "../cluster/index.js";
 import { button, statusLine } from "../controls.js";
 import { h } from "../dom.js";
 import { translator } from "../i18n.js";
