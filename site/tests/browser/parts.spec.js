@@ -21,7 +21,9 @@ async function openChapter({ page, site }, name) {
 }
 
 test("a chapter fetches each part when it is opened @smoke", async ({ page, site }) => {
-  const { element } = await openChapter({ page, site }, "primer");
+  const { element, steps } = await openChapter({ page, site }, "primer");
+  await steps.first().click();
+  expect(partsOf(site)).not.toContain("action-bar"); // the exercise is far below
   await buttonIn(element, "lesson.menu").click();
   for (const [part, opener, content] of [
     ["lanes", buttonIn(element, "lesson.timeline"), ".lanes > svg"],

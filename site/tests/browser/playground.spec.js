@@ -14,6 +14,7 @@ import { STUCK_FOR_A_WEEK } from "../support/scenarios.js";
 async function open({ page, site }, path, preset) {
   await page.goto(site.url + path);
   await unfold(page);
+  await page.locator(`#playground-${preset}`).scrollIntoViewIfNeeded();
   return playgroundOf(page.locator(`#playground-${preset}`), path.startsWith("en/") ? "en" : "th");
 }
 

@@ -77,6 +77,7 @@ export async function usePlaygrounds(page, lang) {
     const first = element.locator(".bar .action button[aria-disabled=false]:visible").first();
     const result = () => element.evaluate(({ result }) => result && [result.script, result.errors]);
     await element.scrollIntoViewIfNeeded();
+    if (await element.getAttribute("goal")) await element.locator("[part=controls]").waitFor();
     if (await element.getAttribute("data-layout") === "window") {
       await button("player.pause").or(button("run.run")).waitFor();
       await script.focus(); // which pauses a first visit

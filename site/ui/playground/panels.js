@@ -196,6 +196,7 @@ export class Panels {
   controls({ hasRun = this.#offersRun, hasHistory = !this.#isHistoryInScript } = {}) {
     const { t, context, source, session, actions, cluster } = this.parts;
     if (this.#authorGuide?.isCompiled === false) return null; // a press would not know its place
+    if (!lazyActionBar.module && this.#isDistant) return null;
     const isFilled = !this.shows("expected") && !this.hasGuide;
     const extra = [isFilled && hasRun && this.runButton(), hasHistory && this.#history()].flat();
     return lazyActionBar.view(t, context.update, ({ ActionBar }) => {
@@ -300,6 +301,13 @@ export class Panels {
     if (!courseGuide && !this.has("embed") || context.course?.embed === null) return null;
     return this.#embedPanel.view(t, context,
       ({ currentEmbed }) => currentEmbed(context, session, source, courseGuide));
+  }
+
+  /** In a chapter, the reader has not come near enough for it to load its picture. */
+  get #isDistant() {
+    const { player, context: { host, controller } } = this.parts;
+    return placementOf(host) === "pinned" && host.loading === "lazy"
+      && controller.state === "idle" && !player.recording;
   }
 
   get #offersRun() {
