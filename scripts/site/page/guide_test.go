@@ -34,7 +34,7 @@ func TestAPlayerStaysBesideTheProseAroundIt(t *testing.T) {
 	}
 	const part = `<div class="part goes-on has-player">` + "\n" + `<div class="words">` + "\n"
 	wants(t, page, `has-heading has-player has-steps">`, "<p>Before.</p>",
-		`<div class="words steps">`, `<ol class="guide" data-player="playground-retry">`,
+		`<div class="words steps">`, `<ol class="guide" data-player="playground-retry"`,
 		`<span class="guide-label">Send <code`, `</span></p><div class="guide-note"><p>Watch.</p>`,
 		`<p class="guide-step is-switch"><span class="guide-label">Idempotent</span>`,
 		`<div class="exhibits">`,
