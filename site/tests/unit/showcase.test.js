@@ -41,4 +41,5 @@ test("a broker that is brought back at once does not end the wait", async () => 
   const shops = await shopsOf("kill A", "wait 1s", "restart A", "wait 2s");
   assert.equal(sentencesOf(shops).at(-1), t("showcase.still-stalled"));
   assert.equal(shops.at(-1).waiting, 9);
+  assert.deepEqual(shops.at(-1).brokers.map(({ count }) => count), [30, 30, 30]);
 });

@@ -15,7 +15,9 @@ export function shopOf({ actors, records, replicas, copies, reads, totals, sampl
   const withRole = (/** @type {string} */ wanted) =>
     [...actors].filter(([, { role }]) => role === wanted);
   const orders = [...records].map(([id, { name }], i) => ({ id, name, tint: i % TINTS }));
-  const stored = [...copies.values()].filter(({ standing }) => standing !== "lost");
+  // An order without an ack is drawn at the till only. In a broker it would leave gaps beside it.
+  const stored = [...copies.values()].filter(({ standing, record }) =>
+    standing !== "lost" && records.get(record)?.acknowledged);
   const brokers = withRole("broker").map(([actor, { name, up, fenced }]) => {
     const own = stored.filter(({ replica }) => replicas.get(replica)?.actor === actor);
     const ids = new Set(own.map(({ record }) => record));
