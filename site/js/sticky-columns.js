@@ -52,11 +52,12 @@ function revealStage({ target }) {
     ?.querySelector(".player-stage");
   if (!step || !stage) return;
   requestAnimationFrame(() => {
-    const isAsking = step.querySelector(".guess-skip")?.clientHeight;
+    const isAsking = !isPlaying(step) && step.querySelector(".guess-skip")?.clientHeight;
     if (isAsking || coverOf(step)) show(step, "nearest");
     if (isAsking) return; // nothing plays yet
     // The first step has gone back to its place, from the foot of a phone's first screen.
-    if (isUnderPicture(step) && step.getBoundingClientRect().bottom > window.innerHeight) {
+    const nextTop = step.nextElementSibling?.getBoundingClientRect().top ?? 0;
+    if (!step.previousElementSibling && isUnderPicture(step) && nextTop > window.innerHeight) {
       scrollSmoothlyBy(Math.max(0, stage.getBoundingClientRect().top));
       return;
     }
@@ -68,19 +69,26 @@ function revealStage({ target }) {
 }
 
 /**
- * Scrolls a story's chart back out from under its pinned player, as far as the pressed step and
- * the next one stay in the window. On a phone, making room for a question pushes the chart there.
+ * Scrolls a story's chart back out from under its pinned player, as far as the playing step, or
+ * else the next one, stays in the window. On a phone, notes and questions push the chart there.
  * @param {Element} step
  */
 function uncoverChart(step) {
   const player = playerOf(step);
-  const chart = pinnedOf(step)?.shadowRoot?.querySelector(".lanes-box .timeline");
+  const chart = chartOf(step);
   if (!player || !chart) return;
   const covered = player.getBoundingClientRect().bottom - chart.getBoundingClientRect().top;
-  const { bottom } = (step.nextElementSibling ?? step).getBoundingClientRect();
+  const kept = isPlaying(step) ? step.firstElementChild : step.nextElementSibling;
+  const { bottom } = (kept ?? step).getBoundingClientRect();
   const distance = Math.min(covered, window.innerHeight - MARGIN - bottom);
   if (distance >= 1) scrollSmoothlyBy(-distance);
 }
+
+/** @param {Element} step */
+const chartOf = (step) => pinnedOf(step)?.shadowRoot?.querySelector(".lanes-box .timeline");
+
+/** @param {Element} step */
+const isPlaying = (step) => step.querySelector("[data-status=now]") !== null;
 
 /** @param {Element} step */
 function isUnderPicture(step) {
@@ -110,20 +118,30 @@ function followSteps(list) {
     window.addEventListener(type, () => { pressed = null; }, { capture: true, passive: true });
   }
   new ResizeObserver(() => {
-    if (pressed) uncoverChart(pressed); // its question may have folded
-    const player = playerOf(list);
-    if (!player || !pressed) return;
-    // In a low window the picture does not stick, and would scroll away.
-    if (isUnderPicture(pressed) && getComputedStyle(player).position !== "sticky") return;
-    const isDone = pressed.querySelector("[data-status=done]") !== null;
-    const wanted = isDone ? pressed.nextElementSibling ?? pressed : pressed;
-    const kept = pressed.querySelector(":focus-visible") ? pressed : wanted;
-    const [step, stage] = [kept.getBoundingClientRect(), player.getBoundingClientRect()];
-    const { bottom } = wanted.getBoundingClientRect();
-    const ceiling = isUnderPicture(kept) ? stage.height : Math.max(stage.top, 0);
-    const top = Math.min(bottom + MARGIN - window.innerHeight, step.top - MARGIN - ceiling);
-    if (top > 0 && stage.top >= 0 && stage.top < window.innerHeight) scrollSmoothlyBy(top);
+    if (!pressed) return;
+    uncoverChart(pressed); // its question may have folded
+    scrollOnFrom(pressed);
   }).observe(list);
+}
+
+/** @param {Element} pressed a step */
+function scrollOnFrom(pressed) {
+  const player = playerOf(pressed);
+  if (!player) return;
+  const stage = player.getBoundingClientRect();
+  const isUnder = isUnderPicture(pressed);
+  const isSticky = getComputedStyle(player).position === "sticky";
+  // A chart would scroll away while it is drawn, and so would the picture in a low window.
+  if (isUnder && isPlaying(pressed) && (chartOf(pressed) || !isSticky)) return;
+  if (isUnder && stage.height > window.innerHeight) return;
+  const isDone = pressed.querySelector("[data-status=done]") !== null;
+  const wanted = isDone ? pressed.nextElementSibling ?? pressed : pressed;
+  const kept = pressed.querySelector(":focus-visible") ? pressed
+    : wanted.querySelector(".is-asking > .guess") ?? wanted;
+  const ceiling = isUnder && isSticky ? stage.height : Math.max(stage.top, 0);
+  const top = Math.min(wanted.getBoundingClientRect().bottom + MARGIN - window.innerHeight,
+    kept.getBoundingClientRect().top - ceiling);
+  if (top > 0 && stage.top > -1 && stage.top < window.innerHeight) scrollSmoothlyBy(top);
 }
 
 /** Waits for the browser's own scroll, which knows nothing of what sticks. */

@@ -57,7 +57,8 @@ for (const width of [390, 1280]) {
         ["07-idem.html", "dedup", "gap"], ["en/demos.html", "dedup", "restart"],
         ["03-produce.html", "produce", "length-check"]]) {
         await page.goto(`${site.url}${path}#${demo}-${id}`);
-        const title = page.locator(`klog-demo[demo=${demo}] [data-section=${id}] .line`).first();
+        const title = page.locator(`klog-demo:has(#${demo}-${id}) [data-section=${id}] .line`)
+          .first();
         await expect(title).toBeVisible();
         await expect(page.locator(".busy")).toHaveCount(0);
         await expect.soft(title, `${path}#${id}`).toBeInViewport();

@@ -3,6 +3,7 @@
 
 import { expect } from "@playwright/test";
 
+import { unfold } from "../support/chapter.js";
 import {
   guessesOn, lessonsOn, openPlace, pagesWithGuesses, restoreStorage, settingsLinkOn,
 } from "../support/compat.js";
@@ -24,6 +25,7 @@ for (const { release, text: json } of recorded("local-storage.json")) {
       for (const key of Object.keys({ ...answers, ...guesses }).sort()) {
         const [name, id] = key.split("#");
         if (!page.url().endsWith(`/${name}.html`)) await page.goto(`${site.url}en/${name}.html`);
+        await unfold(page);
         if (key in answers) {
           await expect(page.locator(`#quiz-${id}`).getByRole("status"))
             .toContainText(text("en", "quiz.right"));

@@ -178,8 +178,8 @@ test("a link to a place goes there, again and again, and back leads to where the
     test.slow();
     await page.goto(disk.singleURL("#/en/03-produce.html"));
     await expectPage(page, sitePage("en/03-produce.html"));
-    const place = page.locator("#acks-meaning");
-    const link = page.locator('a[href="#/en/03-produce.html#acks-meaning"]:visible').first();
+    const place = page.locator("#gate");
+    const link = page.locator('a[href="#/en/03-produce.html#gate"]:visible').first();
     await link.press("Enter");
     await expect(place).toBeInViewport();
     await page.evaluate(() => scrollTo(0, 0));

@@ -60,7 +60,7 @@ test("the first orders travel before the engine has loaded, and a press overtake
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await page.goto(`${site.url}en/index.html`);
     const guide = guideOf(page, "playground-retry");
-    await expect(guide.element.locator(".scene [data-message]").first()).toBeVisible();
+    await expect(guide.element.getByLabel(guide.t("player.pause"))).toBeAttached();
     await expect(guide.cells.first()).toHaveAccessibleName(/^khao soi/);
     await expect(guide.sentence).toContainText("Press step 1");
     await expect(page.locator(":focus")).toHaveCount(0);

@@ -95,6 +95,23 @@ test.describe("on a phone", () => {
       await expect(stage).not.toBeInViewport();
     });
 
+  test("the next step comes into a window too low for the picture to stick",
+    async ({ page, site }) => {
+      await page.setViewportSize({ width: 320, height: 568 });
+      const { steps } = await open({ page, site }, "en/09-partitions.html");
+      await steps.first().click();
+      await expect(steps.nth(1)).toHaveAttribute("data-status", "next");
+      await expect(steps.nth(1)).toBeInViewport(WHOLE);
+    });
+
+  test("a question under a tall picture shows all its choices", async ({ page, site }) => {
+    await page.goto(`${site.url}en/10-groups.html#growing-lag`);
+    const part = page.locator(".part:has(#growing-lag)");
+    await part.locator("button.guide-step").first().click();
+    await expect(part.locator(".guess-choices")).toBeInViewport(WHOLE);
+    await expectUncovered(part.locator(".guess-question"));
+  });
+
   test("every lesson has its first step on the first screen", async ({ page, site }) => {
     for (const { path } of pagesWith('id="going-deeper"')) {
       const { steps } = await open({ page, site }, path);

@@ -2,6 +2,7 @@
 
 import { expect } from "@playwright/test";
 
+import { unfold } from "../support/chapter.js";
 import { test } from "../support/fixture.js";
 
 /** @import { Page } from "@playwright/test" */
@@ -33,6 +34,7 @@ for (const [what, from, readMs, topMs, to] of /** @type {const} */ ([
   test(what, async ({ page, site }) => {
     await page.clock.install();
     await page.goto(site.url + from);
+    await unfold(page);
     await page.locator("klog-demo .printed").last().waitFor();
     // Otherwise the time that a busy machine takes would count as reading.
     await page.clock.pauseAt(Date.now() + 60_000);

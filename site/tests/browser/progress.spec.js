@@ -21,7 +21,7 @@ async function work(chapter, lang) {
 }
 
 async function expectWork({ verified, quiz, predict }, lang) {
-  await verified.waitFor();
+  await verified.locator(".verified").waitFor();
   await expect(verified).toHaveAttribute("data-sections", "produce#torn-tail");
   await expect(quiz().radios.nth(1)).toBeChecked();
   await expect(quiz().status).not.toBeEmpty();
@@ -101,7 +101,7 @@ test("a section that differs loses its check mark", async ({ page, site }) => {
   const chapter = await openChapter({ page, site }, "en");
   const [torn, frame] = [chapter.section("torn-tail"), chapter.section("frame")];
   await torn.run.click();
-  await expect(chapter.verified).toHaveAttribute("href", "#torn");
+  await expect(chapter.verified).toHaveAttribute("data-sections", "produce#torn-tail");
   site.spoil(/\.wasm$/, changed("scan ไป", 0, "z".charCodeAt(0)));
   await page.reload();
   await torn.run.click();

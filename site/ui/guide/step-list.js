@@ -55,7 +55,8 @@ export function stepItems(t, guide, progress) {
  * @type {(t: Translate, guide: Guide, index: number, state: Item, isLesson: boolean) => Child}
  */
 function outcomeView(t, guide, index, state, isLesson) {
-  const { words: { intro, note }, step: { guess }, outcome, wasAsked, wasFinished } = state;
+  const { step: { guess }, outcome, wasAsked, wasFinished } = state;
+  const { intro, question, note } = state.words;
   if (!guess && note.length === 0) {
     const isToldByIntro = isLesson && intro.length > 0;
     return !isToldByIntro && outcome?.sentence
@@ -64,8 +65,10 @@ function outcomeView(t, guide, index, state, isLesson) {
   const isShown = Boolean(outcome) && (wasFinished || !isLesson);
   return h("div", { "aria-live": isLesson ? null : "polite" }, noteView(isShown,
     guess && !wasAsked && recapView(t, guide, index, state),
-    outcome?.isSwitched && h("i", { class: "guide-before" }, t("guide.before"), " "),
-    guess && verdict(t, state, guess.right), note));
+    guess && wasAsked && isLesson
+      && h("div", { class: "guess-recap", ...state.writing?.question }, plain(question)),
+    guess && verdict(t, state, guess.right),
+    outcome?.isSwitched && h("i", { class: "guide-before" }, t("guide.before"), " "), note));
 }
 
 /** @type {(isShown: boolean, ...words: Child[]) => Child} */
