@@ -117,11 +117,16 @@ function followSteps(list) {
   for (const type of ["wheel", "touchmove", "pointerdown", "keydown", "resize"]) {
     window.addEventListener(type, () => { pressed = null; }, { capture: true, passive: true });
   }
-  new ResizeObserver(() => {
+  const follow = () => {
     if (!pressed) return;
     uncoverChart(pressed); // its question may have folded
     scrollOnFrom(pressed);
-  }).observe(list);
+  };
+  new ResizeObserver(follow).observe(list);
+  // A step may begin to play some frames after its press, without changing its height.
+  new MutationObserver(() => {
+    if (pressed && isPlaying(pressed)) uncoverChart(pressed);
+  }).observe(list, { subtree: true, attributeFilter: ["data-status"] });
 }
 
 /** @param {Element} pressed a step */
@@ -141,7 +146,7 @@ function scrollOnFrom(pressed) {
   const ceiling = isUnder && isSticky ? stage.height : Math.max(stage.top, 0);
   const top = Math.min(wanted.getBoundingClientRect().bottom + MARGIN - window.innerHeight,
     kept.getBoundingClientRect().top - ceiling);
-  if (top > 0 && stage.top > -1 && stage.top < window.innerHeight) scrollSmoothlyBy(top);
+  if (top > 0 && stage.top > -MARGIN && stage.top < window.innerHeight) scrollSmoothlyBy(top);
 }
 
 /** Waits for the browser's own scroll, which knows nothing of what sticks. */
