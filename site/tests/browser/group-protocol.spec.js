@@ -27,7 +27,7 @@ test("a switch replays the busy kitchen with either protocol @smoke", async ({ p
   await expect(sentence("kitchen 1 never stops")).toHaveCount(0);
 });
 
-test("on a phone, the chart comes back into view while the guessed step plays", async ({ page, site }) => {
+test("on a phone, the chart comes back while the guessed step plays", async ({ page, site }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${site.url}en/10-groups.html#kip-848`);
