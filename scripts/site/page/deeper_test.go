@@ -28,7 +28,7 @@ func TestALessonEndsOnItsExercise_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	lessons := 0
 	for name, page := range renderSite(t) {
-		lesson, _, isLesson := strings.Cut(string(page), `<a class="onward"`)
+		lesson, _, isLesson := strings.Cut(string(page), `<div class="deeper">`)
 		if !isLesson {
 			continue
 		}
