@@ -131,7 +131,18 @@ func (c *Consumer) autoCommit() {
 
 // commitAsMember commits the positions in some of the member's partitions, in one request.
 func (c *Consumer) commitAsMember(partitions []*meta.Partition, isAuto bool) kerr.Code {
-	commit := c.NewCommit(c.withPosition(partitions), isAuto)
+	return c.sendAsMember(c.NewCommit(c.withPosition(partitions), isAuto))
+}
+
+// CommitOffset commits a given offset for a member, and leaves its position alone.
+func (c *Consumer) CommitOffset(p *meta.Partition, offset int64) kerr.Code {
+	commit := c.NewCommit([]*meta.Partition{p}, false)
+	commit.Request.Offsets[0].Offset = offset
+	commit.Event.Offsets[0] = offset
+	return c.sendAsMember(commit)
+}
+
+func (c *Consumer) sendAsMember(commit client.Commit) kerr.Code {
 	outcome, send := c.Member.CheckCommit(commit, c.Member.State == event.Stable)
 	if !send {
 		return outcome
