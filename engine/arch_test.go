@@ -24,8 +24,13 @@ import (
 // layers lists the engine's packages from the top down. A package may import those in the lines
 // below its own. A package that is not here has no place yet.
 var layers = []string{
-	"audit",
+	"audit workshop",
+	"internal/cliargs",
 	"cli",
+	"internal/workshop",
+	"internal/workshop/level",
+	"internal/workshop/world",
+	"internal/workshop/program",
 	"internal/audit/judge",
 	"internal/audit/search",
 	"internal/audit/settings",
@@ -116,6 +121,8 @@ var tooBig = map[string]map[string]string{
 
 		"kaenlog/engine/internal/audit/scan": "a chapter reads no settings files",
 
+		"go.starlark.net/starlark": "the workshop's judge is in wasm/audit",
+
 		"github.com/twmb/franz-go/pkg/kmsg": "keep it in engine/kafkaapi",
 
 		"net/http":      "keep HTTP in wasm/httpapi",
@@ -127,6 +134,8 @@ var tooBig = map[string]map[string]string{
 	"./wasm/audit":     {"net/http": "a paste is never sent"},
 	"./wasm/inspector": {"net/http": "the files are never uploaded"},
 	"./wasm/edge": {
+		"go.starlark.net/starlark": "the HTTP API runs no programs",
+
 		"encoding/json": "use engine/internal/text/jsonenc",
 		"log/slog":      "return the error",
 	},

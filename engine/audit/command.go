@@ -19,6 +19,7 @@ import (
 	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/search"
 	"kaenlog/engine/internal/audit/settings"
+	"kaenlog/engine/internal/cliargs"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 )
@@ -70,7 +71,7 @@ var flags = []demo.Flag{
 // Command returns klog audit for cli.Env.Others. open opens a FILE, which may be "-".
 func Command(open func(path string) (io.ReadCloser, error)) cli.Other {
 	return cli.Other{Name: "audit", Summary: summary, Run: func(args []string) cli.Result {
-		paths, rest := splitPaths(args)
+		paths, rest := cliargs.Split(flags, args)
 		given, wantsHelp, err := cli.ParseFlags(flags, rest)
 		if wantsHelp {
 			return cli.Result{Stdout: []byte(help)}
@@ -93,23 +94,6 @@ func complaint(what string) string { return "klog: audit: " + cli.OneLine(what) 
 
 func wrong(what string) cli.Result {
 	return cli.Result{Exit: cli.ExitWrong, Stderr: complaint(what) + usage}
-}
-
-// splitPaths separates the files from the flags and their values.
-func splitPaths(args []string) (paths, rest []string) {
-	isValue := false
-	for i, arg := range args {
-		switch {
-		case arg == "--":
-			return append(paths, args[i+1:]...), rest
-		case isValue || len(arg) > 1 && arg[0] == '-':
-			f, ok := demo.Spec{Flags: flags}.FlagOf(strings.TrimLeft(arg, "-"))
-			rest, isValue = append(rest, arg), !isValue && ok && f.Kind != demo.KindBool
-		default:
-			paths = append(paths, arg)
-		}
-	}
-	return paths, rest
 }
 
 type request struct {

@@ -60,7 +60,7 @@ func run(args []string, stdout, stderr io.Writer, line *progress, stops *interru
 		Decoder: &codec.Decoder{}, OpenStream: openStream, OpenScript: openScript,
 		Prompt: prompter(stdout, stderr, stops, monitor), Monitor: monitor,
 		Others: []cli.Other{brokerCommand{out, stderr, stops}.command(),
-			server{out, stderr, stops}.command(), audit.Command(openScript)}})
+			server{out, stderr, stops}.command(), audit.Command(openScript), workshopCommand()}})
 	if len(r.Stdout) > 0 {
 		if _, err := out.Write(r.Stdout); err != nil {
 			r.Exit, r.Stderr = cli.ExitFailed, "klog: writing the output: "+err.Error()+"\n"

@@ -1,0 +1,26 @@
+// Package cliargs finds the positional arguments of a command that uses cli.ParseFlags.
+package cliargs
+
+import (
+	"strings"
+
+	"kaenlog/engine/demo"
+)
+
+// Split separates the positional arguments from the flags and their values.
+func Split(flags []demo.Flag, args []string) (positional, rest []string) {
+	isValue := false
+	for i, arg := range args {
+		switch {
+		case arg == "--":
+			return append(positional, args[i+1:]...), rest
+		case isValue || len(arg) > 1 && arg[0] == '-':
+			f, ok := demo.Spec{Flags: flags}.FlagOf(strings.TrimLeft(arg, "-"))
+			rest = append(rest, arg)
+			isValue = !isValue && ok && f.Kind != demo.KindBool
+		default:
+			positional = append(positional, arg)
+		}
+	}
+	return positional, rest
+}

@@ -1,0 +1,152 @@
+package workshop
+
+import (
+	"fmt"
+	"strings"
+
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/textfmt"
+	"kaenlog/engine/internal/workshop/level"
+)
+
+// Catalogue lists the levels.
+type Catalogue struct{ narration.Language }
+
+// Text returns the list for a terminal.
+func (c Catalogue) Text() string {
+	var lines []string
+	for _, track := range level.Tracks {
+		lines = append(lines, c.Format(track.Title))
+		for _, lv := range track.Levels {
+			lines = append(lines, fmt.Sprintf("  %-12s %s", lv.Name, c.Format(lv.Title)))
+		}
+		lines = append(lines, "")
+	}
+	lines = append(lines,
+		c.Say("Save a level's program, watch the engine break it, and then fix it:",
+			"บันทึกโปรแกรมของด่าน ดูว่า engine ทำให้พังอย่างไร แล้วลงมือแก้:"),
+		c.Say("  klog workshop produce > produce.star",
+			"  klog workshop produce --lang th > produce.star"),
+		c.Say("  klog workshop produce produce.star", "  klog workshop produce produce.star --lang th"))
+	return strings.Join(lines, "\n") + "\n"
+}
+
+// JSON returns the list for a program.
+func (c Catalogue) JSON() jsonenc.Object {
+	var levels jsonenc.List
+	for _, track := range level.Tracks {
+		for _, lv := range track.Levels {
+			levels = append(levels,
+				jsonenc.Object{"level", lv.Name, "track", track.Name, "title", c.Format(lv.Title)})
+		}
+	}
+	return jsonenc.Object{"levels", levels, "text", c.Text()}
+}
+
+// Task is all that somebody needs to know to solve a level.
+type Task struct {
+	narration.Language
+	Level *level.Level
+}
+
+// Text returns the starting program, after the task and the calls as comments.
+func (t Task) Text() string {
+	lv := t.Level
+	sections := [][]string{
+		{lv.Name + ": " + t.Format(lv.Title)},
+		wrap(t.Format(lv.Task), ""),
+		wrap(t.Say("Goal: ", "เป้าหมาย: ")+t.Format(lv.Goal), ""),
+		t.faultLines(),
+		t.callLines(),
+		wrap(strings.Join(t.rules(), " "), ""),
+		{t.Say("Try to break it: klog workshop {0} FILE",
+			"ลองทำให้พัง: klog workshop {0} FILE --lang th", lv.Name)},
+	}
+	var comments []string
+	for _, lines := range sections {
+		comments = append(comments, "# "+strings.Join(lines, "\n# "))
+	}
+	return strings.Join(comments, "\n#\n") + "\n\n" + lv.Start
+}
+
+func (t Task) faultLines() []string {
+	lines := []string{t.Say("What can go wrong, with up to {0:fault} in a run:",
+		"fault หรือเหตุขัดข้องที่เกิดได้ ไม่เกิน {0} ครั้งต่อการรัน:", t.Level.MaxFaults)}
+	for _, kind := range t.Level.Setup.Faults {
+		item := wrap(t.Format(kind.Rule()), "    ")
+		item[0] = "  - " + strings.TrimSpace(item[0])
+		lines = append(lines, item...)
+	}
+	return lines
+}
+
+func (t Task) callLines() []string {
+	lines := []string{t.Say("What you can call:", "คำสั่งที่เรียกได้:")}
+	for _, call := range t.Level.Setup.Calls() {
+		lines = append(lines, "  "+call.Signature())
+		lines = append(lines, wrap(t.Format(call.Help), "      ")...)
+	}
+	return lines
+}
+
+// rules returns what neither the calls nor the faults say.
+func (t Task) rules() (rules []string) {
+	if setup := &t.Level.Setup; setup.Orders != nil {
+		source := "consumer.poll()"
+		if setup.Has("shop") {
+			source = "shop.receive()"
+		}
+		rules = append(rules,
+			t.Say("An order has .id, .customer and .price.", "order มี .id, .customer และ .price"),
+			t.Say("A run ends at the third empty {0} in a row, unless some work was done in between.",
+				"การรันจะจบเมื่อ {0} ไม่ได้อะไรสามครั้งติดกัน โดยไม่มีงานคืบหน้าระหว่างนั้น", source))
+	}
+	return append(rules, t.Say(
+		"The language is Starlark, which is like a small Python. "+
+			"print() writes into a failure's history.",
+		"ภาษาที่ใช้คือ Starlark ซึ่งคล้าย Python ฉบับย่อ ข้อความจาก print() จะแสดงในลำดับเหตุการณ์ตอนโปรแกรมพัง"))
+}
+
+// JSON returns the parts of the task separately.
+func (t Task) JSON() jsonenc.Object {
+	lv := t.Level
+	var faults, calls jsonenc.List
+	for _, kind := range lv.Setup.Faults {
+		faults = append(faults, jsonenc.Object{"kind", string(kind), "text", t.Format(kind.Rule())})
+	}
+	for _, call := range lv.Setup.Calls() {
+		calls = append(calls, jsonenc.Object{"signature", call.Signature(), "text", t.Format(call.Help)})
+	}
+	return jsonenc.Object{
+		"level", lv.Name,
+		"title", t.Format(lv.Title),
+		"task", t.Format(lv.Task),
+		"goal", t.Format(lv.Goal),
+		"maxFaults", lv.MaxFaults,
+		"faultRules", faults,
+		"calls", calls,
+		"rules", t.rules(),
+		"program", lv.Start,
+		"text", t.Text(),
+	}
+}
+
+// wrap breaks a text at spaces, and indents each line. A short line stays as it is.
+func wrap(text, indent string) (lines []string) {
+	const columns = 96
+	for paragraph := range strings.SplitSeq(text, "\n") {
+		words := strings.Split(paragraph, " ")
+		line := indent + words[0]
+		for _, word := range words[1:] {
+			if textfmt.Width(line+" "+word) > columns {
+				lines = append(lines, line)
+				line = indent + word
+			} else {
+				line += " " + word
+			}
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}

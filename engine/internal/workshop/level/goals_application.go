@@ -1,0 +1,110 @@
+package level
+
+import (
+	"slices"
+
+	"kaenlog/engine/internal/workshop/world"
+)
+
+// ordersWithRepeat is a topic to which the till has sent one order twice.
+var ordersWithRepeat = []world.Order{world.Order17, world.Order12, world.Order17, world.Order14}
+
+func count(orders []world.Order, order world.Order) (n int) {
+	for _, o := range orders {
+		if o == order {
+			n++
+		}
+	}
+	return n
+}
+
+// splitRepeats separates the first copy of each order from its later ones.
+func splitRepeats(orders []world.Order) (firsts, repeats world.List[world.Order]) {
+	for _, o := range orders {
+		if slices.Contains(firsts, o) {
+			repeats = append(repeats, o)
+		} else {
+			firsts = append(firsts, o)
+		}
+	}
+	return firsts, repeats
+}
+
+// isWithinReach reports whether the program could still get an order: from the cooks, from its
+// database, or from the topic after a restart.
+func (c *checker) isWithinReach(order world.Order) bool {
+	hasOrder := func(r world.Record) bool { return r.Order == order }
+	if slices.ContainsFunc(c.Kitchen.Cooking, hasOrder) || c.DB.Holds(order) {
+		return true
+	}
+	restartsAt := c.Kafka.Committed
+	if restartsAt > c.Kafka.LogEnd { // out of range
+		restartsAt = 0
+	}
+	return slices.ContainsFunc(c.Kafka.Topic(world.OrdersTopic).Records, func(r world.Record) bool {
+		return hasOrder(r) && r.Offset >= restartsAt
+	})
+}
+
+// reportMissing reports that the work on an order is not done, and whether it still could be.
+func (c *checker) reportMissing(order world.Order, headline string) {
+	if c.isWithinReach(order) {
+		c.reportUndone(headline)
+		return
+	}
+	c.report(Damage, headline,
+		c.Say("The committed offset, {0}, is past this order, so no restart will read it again.",
+			"committed offset คือ {0} ซึ่งเลย order นี้ไปแล้ว เริ่มโปรแกรมใหม่ก็จะไม่ได้อ่านอีก",
+			c.Kafka.Committed))
+}
+
+// checkCooked requires that some orders are cooked, and without a fault only once.
+func (c *checker) checkCooked(orders ...world.Order) {
+	for _, o := range orders {
+		n := count(c.Kitchen.Cooked, o)
+		if n == 0 {
+			c.reportMissing(o, c.Say("Order {0} is not cooked.", "ครัวไม่ได้ทำ order {0}", o.ID))
+		}
+		if n > 1 && len(c.Faults) == 0 {
+			headline := c.Say("Order {0} is cooked {1}.", "ครัวทำ order {0} ไป {1}", o.ID, c.times(n))
+			c.report(Strict, headline, "")
+		}
+	}
+}
+
+// checkSentOnce requires that, without a fault, no topic gets an order twice.
+func (c *checker) checkSentOnce() {
+	if len(c.Faults) > 0 {
+		return
+	}
+	for _, topic := range c.Kafka.Topics {
+		if _, repeats := splitRepeats(topic.Sent); len(repeats) > 0 {
+			headline := c.Say(`Order {0} is sent to "{1}" {2}.`, `ส่ง order {0} เข้า "{1}" ไป {2}`,
+				repeats[0].ID, topic.Name, c.times(count(topic.Sent, repeats[0])))
+			c.report(Strict, headline, "")
+		}
+	}
+}
+
+// checkLastCommit requires that, without a fault, the committed offset ends at the log's end.
+func (c *checker) checkLastCommit() {
+	committed, end := c.Kafka.Committed, c.Kafka.LogEnd
+	if len(c.Faults) > 0 || committed == end {
+		return
+	}
+	headline := c.Say("The last commit is offset {0}, but the log ends at offset {1}.",
+		"commit ครั้งสุดท้ายคือ offset {0} แต่ท้าย log คือ offset {1}", committed, end)
+	rule := c.Say(
+		"A commit names the next offset to read: one more than that of the last finished record.",
+		"ค่าที่ commit คือ offset ถัดไปที่จะอ่าน หรือ offset ของ record ล่าสุดที่ทำเสร็จบวกหนึ่ง")
+	switch {
+	case committed < 0:
+		c.report(Strict, c.Say("The program never commits an offset.", "โปรแกรมไม่เคย commit offset เลย"),
+			c.Say("As far as Kafka knows, the group has read nothing.",
+				"ในสายตาของ Kafka group นี้ยังไม่ได้อ่านอะไรเลย"))
+	case committed < end:
+		c.report(Strict, headline, rule)
+	default: // it would skip the next order
+		c.report(Unmet, headline, rule)
+	}
+}

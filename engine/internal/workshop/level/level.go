@@ -1,0 +1,124 @@
+// Package level has the workshop's levels, one in each file, and the goals that several share. A
+// goal looks only at what a run has left in the services, and never at the program.
+package level
+
+import (
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/workshop/world"
+)
+
+type message = narration.Message
+
+// Level is a task, with a program that fails it.
+type Level struct {
+	Name  string
+	Title narration.Message
+	Task  narration.Message // the situation; a line that is indented is preformatted
+	Goal  narration.Message // everything that Check asks for
+	Start string            // the starting program, which works unless there is a fault
+
+	// For a program that holds: the pattern, and what is different at work or in Kafka.
+	Lesson, AtWork narration.Message
+
+	Setup     world.Setup
+	MaxFaults int
+
+	check func(*checker)
+}
+
+// Track is some levels, in the order in which to take them.
+type Track struct {
+	Name   string
+	Title  narration.Message
+	Levels []*Level
+}
+
+// Tracks lists all levels.
+var Tracks = []Track{
+	{
+		Name:   "broker",
+		Title:  message{"Write the broker", "เขียน broker"},
+		Levels: []*Level{produce, dedup, recovery, rebuild},
+	},
+	{
+		Name:   "application",
+		Title:  message{"Write the application", "เขียน application"},
+		Levels: []*Level{commit, deadLetter, parallel, points, payment, outbox},
+	},
+}
+
+// All returns the levels of all tracks.
+func All() (levels []*Level) {
+	for _, track := range Tracks {
+		levels = append(levels, track.Levels...)
+	}
+	return levels
+}
+
+// Find returns the level of that name, or nil.
+func Find(name string) *Level {
+	for _, l := range All() {
+		if l.Name == name {
+			return l
+		}
+	}
+	return nil
+}
+
+// Severity ranks the ways to miss a goal.
+type Severity int
+
+// From the least to the most severe.
+const (
+	None   Severity = iota
+	Strict          // a limit on repeats or the last commit, which Kafka itself does not ask for
+	Unmet           // anything else, such as work that could still be done
+	Damage          // lost or doubled work
+)
+
+// Problem is a way in which a run misses its goal.
+type Problem struct {
+	Severity Severity
+	Headline string
+	Detail   string // may be ""
+}
+
+// Check returns the first of a run's most severe problems. Its Severity is None if there is none.
+func (l *Level) Check(r *world.Run) Problem {
+	c := checker{Run: r, orders: l.Setup.Orders}
+	l.check(&c)
+	return c.worst
+}
+
+// checker keeps the worst problem that a goal reports about a run.
+type checker struct {
+	*world.Run
+	orders []world.Order
+	worst  Problem
+}
+
+func (c *checker) report(severity Severity, headline, detail string) {
+	if severity > c.worst.Severity {
+		c.worst = Problem{Severity: severity, Headline: headline, Detail: detail}
+	}
+}
+
+// reportUndone reports work that is not lost, although the program does not do it.
+func (c *checker) reportUndone(headline string) { c.report(Unmet, headline, c.whyUndone()) }
+
+func (c *checker) whyUndone() string {
+	if c.Ending == world.Waiting {
+		return c.Say("The program is waiting for new orders, with this work still undone.",
+			"โปรแกรมรอ order ใหม่อยู่ ทั้งที่งานนี้ยังค้าง")
+	}
+	return c.Say("The program has ended with this work still undone.",
+		"โปรแกรมจบไปแล้ว ทั้งที่งานนี้ยังค้าง")
+}
+
+// times writes a count of two or more.
+func (c *checker) times(n int) string {
+	if n == 2 {
+		return c.Say("twice", "2 ครั้ง")
+	}
+	return c.Say("{0} times", "{0} ครั้ง", n)
+}

@@ -1,0 +1,121 @@
+package level
+
+import (
+	"slices"
+
+	"go.starlark.net/starlark"
+
+	"kaenlog/engine/internal/workshop/world"
+)
+
+var outbox = &Level{
+	Name:  "outbox",
+	Title: message{"Save it and publish it", "บันทึกและส่งให้ครบทั้งคู่"},
+	Task: message{
+		"Three orders reach your shop. Save each in the table \"orders\", under the key order.id. " +
+			"Send it to the topic \"orders\", and confirm it to the customer.",
+		"มีสาม order เข้ามาที่ร้าน ให้บันทึกลงตาราง \"orders\" โดยใช้ order.id เป็น key ส่งเข้า topic \"orders\" " +
+			"และยืนยันกับลูกค้า",
+	},
+	Goal: message{
+		"The table and the topic must end with the same orders, in the same order if repeats are " +
+			"ignored. A confirmed order must be in both. " +
+			"Each fault may cost one confirmation, and cause one repeat in the topic.",
+		"สุดท้ายตารางกับ topic ต้องมี order ชุดเดียวกัน และเรียงเหมือนกันเมื่อไม่นับตัวที่ซ้ำ order ที่ยืนยันแล้วต้องอยู่ทั้งสองที่ " +
+			"fault หนึ่งครั้งทำให้ขาดการยืนยันได้หนึ่ง order และซ้ำใน topic ได้หนึ่งครั้ง",
+	},
+	Start: `while True:
+    order = shop.receive()
+    if order:
+        db.put("orders", order.id, order)
+        while not producer.send("orders", order):
+            pass
+        shop.confirm(order)
+`,
+	Lesson: message{
+		"A write to both a database and Kafka is a dual write, and a crash can come between the two. " +
+			"So let the database remember what is still to be sent, and forget that only after the ack. " +
+			"This is called a transactional outbox.",
+		"การเขียนทั้งฐานข้อมูลและ Kafka เรียกว่า dual write ซึ่ง crash แทรกกลางได้เสมอ " +
+			"จึงต้องให้ฐานข้อมูลจำว่าอะไรยังไม่ได้ส่ง และเลิกจำเมื่อได้ ack แล้วเท่านั้น วิธีนี้เรียกว่า transactional outbox",
+	},
+	AtWork: message{
+		"The relay that sends is usually a process of its own, or reads the database's change log. " +
+			"An outage can outlast any number of retries, and an order can still be sent twice, so its " +
+			"consumers must be idempotent.",
+		"ปกติตัวส่งจะแยกเป็นอีก process หรืออ่านจาก change log ของฐานข้อมูล ระบบอาจล่มนานกว่าจำนวน retry ที่ตั้งไว้ " +
+			"และ order ก็ยังซ้ำได้ consumer ปลายทางจึงต้อง idempotent",
+	},
+	Setup: world.Setup{
+		Uses:   []string{"shop", "db", "producer"},
+		Faults: []world.FaultKind{world.Crash, world.Timeout, world.Outage},
+		Orders: world.AllOrders[:3],
+	},
+	MaxFaults: 2,
+	check:     checkOutbox,
+}
+
+func checkOutbox(c *checker) {
+	saved, ok := c.savedOrders()
+	if !ok {
+		return
+	}
+	sent, repeats := splitRepeats(c.Kafka.Topic(world.OrdersTopic).Sent)
+	for _, o := range c.orders {
+		c.checkInBoth(o, slices.Contains(saved, o), slices.Contains(sent, o))
+	}
+	if !slices.Equal(saved, sent) {
+		c.report(Unmet,
+			c.Say("The orders reach the topic in the wrong order.", "order เข้า topic ผิดลำดับ"),
+			c.Describe("The table has {0}. The topic has {1}.", "ในตารางคือ {0} แต่ใน topic คือ {1}",
+				saved, sent))
+	}
+	if confirmed := len(c.Shop.Confirmed); confirmed+len(c.Faults) < len(c.orders) {
+		c.report(Unmet,
+			c.Say("The shop confirms {0} of {1} orders.", "ร้านยืนยันไป {0} จาก {1} order",
+				confirmed, len(c.orders)),
+			c.Say("This level allows one missing confirmation for each fault.",
+				"ด่านนี้ยอมให้ขาดการยืนยันได้หนึ่ง order ต่อหนึ่ง fault"))
+	}
+	c.checkSentOnce()
+	if len(repeats) > len(c.Faults) {
+		c.report(Strict,
+			c.Describe("The topic gets {0:repeat}: {1}.", "topic ได้ order ซ้ำ {0} ครั้ง คือ {1}",
+				len(repeats), repeats),
+			c.Say("This level allows one repeat for each fault.",
+				"ด่านนี้ยอมให้ซ้ำได้หนึ่งครั้งต่อหนึ่ง fault"))
+	}
+}
+
+// savedOrders returns the orders in the table, or reports a key that is no order's id.
+func (c *checker) savedOrders() (saved world.List[world.Order], ok bool) {
+	for _, key := range c.DB.Table("orders").Keys() {
+		id, err := starlark.AsInt32(key)
+		i := slices.IndexFunc(c.orders, func(o world.Order) bool { return o.ID == id })
+		if err != nil || i < 0 {
+			c.report(Unmet,
+				c.Describe(`The table "orders" has the key {0}.`, `ตาราง "orders" มี key {0}`, key),
+				c.Say("Each of its keys must be an order.id, as a number. Use another table for anything else.",
+					"ทุก key ในตารางนี้ต้องเป็น order.id แบบตัวเลข ข้อมูลอื่นให้เก็บในตารางอื่น"))
+			return nil, false
+		}
+		saved = append(saved, c.orders[i])
+	}
+	return saved, true
+}
+
+func (c *checker) checkInBoth(o world.Order, isSaved, isSent bool) {
+	switch {
+	case isSaved && !isSent: // it is not lost, because the table has it
+		c.reportUndone(c.Say(`Order {0} is in the table "orders", but not in the topic "orders".`,
+			`order {0} อยู่ในตาราง "orders" แต่ไม่อยู่ใน topic "orders"`, o.ID))
+	case isSent && !isSaved:
+		headline := c.Say(`Order {0} is in the topic "orders", but not in the table "orders".`,
+			`order {0} อยู่ใน topic "orders" แต่ไม่อยู่ในตาราง "orders"`, o.ID)
+		c.report(Damage, headline, "")
+	case !isSaved && slices.Contains(c.Shop.Confirmed, o):
+		headline := c.Say(`Order {0} is confirmed, but is in neither the table nor the topic "orders".`,
+			`order {0} ยืนยันกับลูกค้าแล้ว แต่ไม่อยู่ทั้งในตารางและใน topic "orders"`, o.ID)
+		c.report(Damage, headline, "")
+	}
+}

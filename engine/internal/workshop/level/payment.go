@@ -1,0 +1,67 @@
+package level
+
+import "kaenlog/engine/internal/workshop/world"
+
+var payment = &Level{
+	Name:  "payment",
+	Title: message{"Charge each order once", "ตัดเงิน order ละครั้งเดียว"},
+	Task: message{
+		"Your consumer has the bank charge for each order. " +
+			"The topic has orders 17, 12, 17 and 14, because the till sent one twice.",
+		"consumer ของคุณต้องให้ธนาคารตัดเงินค่า order ใน topic มี order 17, 12, 17 และ 14 " +
+			"เพราะแคชเชียร์ส่งซ้ำไปหนึ่งครั้ง",
+	},
+	Goal: message{
+		"Charge each order exactly once, even if the program crashes or the bank times out. " +
+			"Without a fault, the last commit must be the log's end.",
+		"ตัดเงินให้ครบ order ละครั้งเดียว แม้โปรแกรมจะ crash หรือธนาคารจะ timeout ถ้าไม่มี fault commit " +
+			"ครั้งสุดท้ายต้องอยู่ที่ท้าย log",
+	},
+	Start: `while True:
+    for record in consumer.poll():
+        order = record.order
+        db.begin()
+        if not db.get("paid", order.id):
+            while not bank.charge(order):
+                pass
+            db.put("paid", order.id, True)
+        db.commit()
+        consumer.commit(record.offset + 1)
+`,
+	Lesson: message{
+		"Your database cannot roll back a charge, and a timeout does not say whether one was made. " +
+			"Only the bank can remove repeats, so give it the same key for every attempt at one order. " +
+			"This is called an idempotency key.",
+		"ฐานข้อมูลของคุณ rollback การตัดเงินไม่ได้ และ timeout ก็ไม่ได้บอกว่าตัดไปแล้วหรือยัง " +
+			"มีแต่ธนาคารที่กันรายการซ้ำได้ จึงต้องส่ง key เดิมทุกครั้งสำหรับ order เดียวกัน key นี้เรียกว่า idempotency key",
+	},
+	AtWork: message{
+		"A real bank keeps a key only for a while, and an outage can outlast any number of retries. " +
+			"So also compare your orders with its statement.",
+		"ธนาคารจริงจำ key ไว้แค่ช่วงหนึ่ง และระบบอาจล่มนานกว่าจำนวน retry ที่ตั้งไว้ จึงควรกระทบยอด order " +
+			"กับรายการของธนาคารด้วย",
+	},
+	Setup: world.Setup{
+		Uses:   []string{"consumer", "db", "bank"},
+		Faults: []world.FaultKind{world.Crash, world.Timeout, world.Outage},
+		Orders: ordersWithRepeat,
+	},
+	MaxFaults: 2,
+	check:     checkPayment,
+}
+
+func checkPayment(c *checker) {
+	for _, o := range c.orders {
+		n := count(c.Bank.Charged, o)
+		if n == 0 {
+			c.reportMissing(o, c.Say("Order {0} is not charged.", "ไม่ได้ตัดเงินค่า order {0}", o.ID))
+		}
+		if n > 1 {
+			c.report(Damage,
+				c.Say("Order {0} is charged {1}.", "order {0} โดนตัดเงิน {1}", o.ID, c.times(n)),
+				c.Say("The customer pays {0} baht for it instead of {1}.",
+					"ลูกค้าต้องจ่าย {0} บาท แทนที่จะเป็น {1} บาท", n*o.Price, o.Price))
+		}
+	}
+	c.checkLastCommit()
+}

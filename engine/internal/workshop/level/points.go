@@ -1,0 +1,90 @@
+package level
+
+import (
+	"slices"
+
+	"go.starlark.net/starlark"
+
+	"kaenlog/engine/internal/workshop/world"
+)
+
+var points = &Level{
+	Name:  "points",
+	Title: message{"Award the points once", "ให้แต้มครั้งเดียว"},
+	Task: message{
+		"Each baht of an order's price earns its customer a point. " +
+			"The topic has orders 17, 12, 17 and 14, because the till sent one twice. " +
+			"The customers are named after their cards, gold and blue.",
+		"ลูกค้าได้บาทละหนึ่งแต้มตามราคาของ order ใน topic มี order 17, 12, 17 และ 14 " +
+			"เพราะแคชเชียร์ส่งซ้ำไปหนึ่งครั้ง เราเรียกลูกค้าตามสีบัตร คือ gold กับ blue",
+	},
+	Goal: message{
+		"Keep each customer's total in the table \"points\", under the key order.customer. " +
+			"Count each order once, even if the program crashes or freezes. " +
+			"Without a fault, the last commit must be the log's end.",
+		"เก็บแต้มรวมของลูกค้าแต่ละคนในตาราง \"points\" โดยใช้ order.customer เป็น key และนับ order ละครั้งเดียว " +
+			"แม้โปรแกรมจะ crash หรือค้าง ถ้าไม่มี fault commit ครั้งสุดท้ายต้องอยู่ที่ท้าย log",
+	},
+	Start: `while True:
+    for record in consumer.poll():
+        order = record.order
+        if not db.get("seen", order.id):
+            db.put("seen", order.id, True)
+            db.add("points", order.customer, order.price)
+        consumer.commit(record.offset + 1)
+`,
+	Lesson: message{
+		"Check the order's id, save it and add the points in one transaction. " +
+			"Then a crash keeps all of that or nothing, and a repeated order does no harm. " +
+			"This is called an idempotent consumer.",
+		"ตรวจ id ของ order บันทึก id และบวกแต้มใน transaction เดียวกัน ถ้า crash ก็จะได้ครบหรือไม่ได้เลย และ " +
+			"order ที่มาซ้ำก็ไม่มีผล วิธีนี้เรียกว่า idempotent consumer",
+	},
+	AtWork: message{
+		"This database runs one transaction at a time. " +
+			"With PostgreSQL's or MySQL's default isolation, two copies can both pass the check and " +
+			"count twice. There, give the id a unique key and insert it first.",
+		"ฐานข้อมูลนี้รันทีละ transaction แต่ด้วย isolation เริ่มต้นของ PostgreSQL หรือ MySQL " +
+			"โปรแกรมสองตัวอาจตรวจผ่านพร้อมกันแล้วนับซ้ำ จึงควรตั้ง id เป็น unique key และ insert ก่อนทำอย่างอื่น",
+	},
+	Setup: world.Setup{
+		Uses:   []string{"consumer", "db"},
+		Faults: []world.FaultKind{world.Crash, world.Freeze},
+		Orders: ordersWithRepeat,
+	},
+	MaxFaults: 2,
+	check:     checkPoints,
+}
+
+func checkPoints(c *checker) {
+	c.checkTotal(world.Order17, world.Order14)
+	c.checkTotal(world.Order12)
+	c.checkLastCommit()
+}
+
+// checkTotal takes all the orders of one customer.
+func (c *checker) checkTotal(orders ...world.Order) {
+	customer := orders[0].Customer
+	want := 0
+	for _, o := range orders {
+		want += o.Price
+	}
+	stored, isFound, _ := c.DB.Table("points").Get(starlark.String(customer)) // any string is a key
+	if !isFound {
+		stored = starlark.MakeInt(0)
+	}
+	total, isNumber := starlark.AsFloat(stored)
+	if total == float64(want) {
+		return
+	}
+	headline := c.Describe("The {0} card ends with {1:point} instead of {2}.",
+		"สุดท้ายบัตร {0} มี {1} แต้ม แทนที่จะเป็น {2}", customer, stored, want)
+	switch {
+	case !isNumber:
+		c.report(Unmet, headline, c.Say("A total must be a number.", "แต้มรวมต้องเป็นตัวเลข"))
+	case total < float64(want) && slices.ContainsFunc(orders, c.isWithinReach):
+		c.reportUndone(headline)
+	default:
+		c.report(Damage, headline, "")
+	}
+}

@@ -1,0 +1,41 @@
+package level
+
+import "kaenlog/engine/internal/workshop/world"
+
+var produce = &Level{
+	Name:  "produce",
+	Title: message{"Keep what you ack", "ack แล้วต้องไม่หาย"},
+	Task: message{
+		"You are the broker. Two producers send you four batches. " +
+			"They send in rounds, each with all the batches that have no ack yet.",
+		"คุณคือ broker มี producer สองตัวส่ง batch มาให้รวมสี่ batch โดยส่งเป็นรอบ แต่ละรอบจะส่งทุก batch ที่ยังไม่ได้ ack",
+	},
+	Goal: message{
+		"Ack every batch, and keep it in the log at the offset that your ack gave, even if the power " +
+			"fails. A batch may be stored twice.",
+		"ตอบ ack ให้ครบทุก batch และ batch ต้องอยู่ใน log ตรง offset ที่ตอบไป แม้ไฟจะดับ ด่านนี้เก็บ batch ซ้ำได้",
+	},
+	Start: `while True:
+    batch = network.receive()
+    offset = log.append(batch)
+    network.ack(batch, offset)
+    log.sync()
+`,
+	Lesson: message{
+		"A producer forgets a batch once it has the ack, so the batch must be durable first. " +
+			"This is the rule of every write-ahead log.",
+		"พอได้ ack แล้ว producer จะทิ้ง batch นั้น เราจึงต้องเก็บให้ถาวรก่อนตอบ นี่คือกฎของ write-ahead log ทุกตัว",
+	},
+	AtWork: message{
+		"By default, Kafka acks without an fsync. With acks=all it relies on copies on other " +
+			"brokers, which are unlikely to lose power together.",
+		"โดยค่าเริ่มต้น Kafka ตอบ ack โดยไม่ fsync เมื่อใช้ acks=all จะอาศัยสำเนาบน broker ตัวอื่น " +
+			"ซึ่งไม่น่าจะไฟดับพร้อมกัน",
+	},
+	Setup: world.Setup{
+		Uses:   []string{"network", "log"},
+		Faults: []world.FaultKind{world.Crash, world.PowerCut},
+	},
+	MaxFaults: 2,
+	check:     (*checker).checkAcks,
+}

@@ -1,0 +1,128 @@
+// Package program compiles and runs a learner's Starlark, and explains its errors to somebody who
+// knows Python. It knows nothing of Kafka: the caller supplies the objects that a program calls.
+package program
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
+
+	"kaenlog/engine/internal/text/narration"
+)
+
+// MaxBytes is the size of the largest program.
+const MaxBytes = 16 << 10
+
+const fileName = "program"
+
+// Recursion stays off, because a browser's stack overflows far earlier than a native one.
+var dialect = &syntax.FileOptions{
+	Set:             true,
+	While:           true,
+	TopLevelControl: true,
+	GlobalReassign:  true,
+}
+
+// Error is a mistake in a program, in the learner's language.
+type Error struct {
+	Line    int // 0 if it concerns the whole program
+	Message string
+
+	// LoopLine is where the innermost while loop begins that was running, or 0.
+	LoopLine int
+}
+
+func (e *Error) Error() string { return e.Message }
+
+// Scope lists the names that the caller supplies.
+type Scope struct {
+	Available []string
+	Withheld  []string // that only other levels have
+}
+
+// Program is a compiled program. Several goroutines may run it at once.
+type Program struct {
+	narration.Language // of its errors
+
+	lines    []string
+	tree     *syntax.File
+	compiled *starlark.Program
+}
+
+// Compile returns a program, or the first reason why the source is not one.
+func Compile(source []byte, scope Scope, l narration.Language) (*Program, *Error) {
+	if len(source) > MaxBytes {
+		return nil, &Error{Message: l.Say("A program may have at most {0} KiB.",
+			"โปรแกรมมีขนาดได้ไม่เกิน {0} KiB", MaxBytes>>10)}
+	}
+	if !utf8.Valid(source) || slices.Contains(source, 0) {
+		return nil, &Error{Message: l.Say("Save the program as UTF-8 text.",
+			"ให้บันทึกโปรแกรมเป็นข้อความแบบ UTF-8")}
+	}
+	p := &Program{Language: l, lines: normalize(string(source))}
+	isPredeclared := func(name string) bool {
+		return builtins.Has(name) || slices.Contains(scope.Available, name)
+	}
+	text := strings.Join(p.lines, "\n") + "\n"
+	var err error
+	p.tree, p.compiled, err = starlark.SourceProgramOptions(dialect, fileName, text, isPredeclared)
+	if err != nil {
+		return nil, p.explainCompileError(err, scope)
+	}
+	if p.compiled.NumLoads() > 0 {
+		_, position := p.compiled.Load(0)
+		return nil, &Error{Line: int(position.Line), Message: l.Format(noImports)}
+	}
+	return p, nil
+}
+
+// Run runs the program from its first line, with no variables. objects has a value for each name of
+// Scope.Available. If one of them returns an *Error, its message is kept.
+func (p *Program) Run(thread *starlark.Thread, objects starlark.StringDict) *Error {
+	predeclared := maps.Clone(builtins)
+	maps.Copy(predeclared, objects)
+	_, err := p.compiled.Init(thread, predeclared)
+	if err == nil {
+		return nil
+	}
+	result := &Error{Message: p.explainRunError(err)}
+	if failed, ok := errors.AsType[*starlark.EvalError](err); ok {
+		for _, frame := range failed.CallStack { // from the outermost
+			if frame.Pos.Filename() == fileName {
+				p.locate(result, frame.Pos.Line)
+			}
+		}
+	}
+	return result
+}
+
+// locate moves an error to a line, and to the innermost while loop around it if there is one.
+func (p *Program) locate(e *Error, line int32) {
+	e.Line = int(line)
+	syntax.Walk(p.tree, func(node syntax.Node) bool {
+		if loop, ok := node.(*syntax.WhileStmt); ok {
+			start, end := loop.Span()
+			if start.Line <= line && line <= end.Line {
+				e.LoopLine = int(start.Line)
+			}
+		}
+		_, isExpression := node.(syntax.Expr)
+		return !isExpression
+	})
+}
+
+// CurrentLine returns the line of the program that has called a built-in function.
+func CurrentLine(thread *starlark.Thread) int {
+	for depth := range thread.CallStackDepth() {
+		position := thread.CallFrame(depth).Pos
+		if position.Filename() == fileName {
+			return int(position.Line)
+		}
+	}
+	return 0
+}

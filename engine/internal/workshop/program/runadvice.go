@@ -1,0 +1,188 @@
+package program
+
+// runAdvice explains run-time errors. The first row that matches is used.
+var runAdvice = []advice{
+	{
+		reported: `(?s)^fail: (.*)`,
+		en:       "The program calls fail(): {0}",
+		th:       "โปรแกรมเรียก fail(): {0}",
+	},
+	{
+		reported: `^NoneType has no (\.\w+)`,
+		en:       "The value before {0} is None. Test it first:",
+		th:       "ค่าที่อยู่หน้า {0} เป็น None ให้ตรวจก่อนใช้ เช่น",
+		example:  "if x != None:",
+	},
+	{
+		reported: `^list has no \.sort `,
+		en:       "A list has no .sort in Starlark. Write:",
+		th:       "list ของ Starlark ไม่มี .sort ให้เขียนว่า",
+		example:  "items = sorted(items)",
+	},
+	{
+		reported: `^list has no \.reverse `,
+		en:       "A list has no .reverse in Starlark. Write:",
+		th:       "list ของ Starlark ไม่มี .reverse ให้เขียนว่า",
+		example:  "items = reversed(items)",
+	},
+	{
+		reported: `^list has no \.count `,
+		en:       "A list has no .count in Starlark. Write:",
+		th:       "list ของ Starlark ไม่มี .count ให้เขียนว่า",
+		example:  "len([x for x in items if x == value])",
+	},
+	{
+		reported: `^(list|dict|set) has no \.copy `,
+		en:       "A {0} has no .copy in Starlark. Write: {0}(items)",
+		th:       "{0} ของ Starlark ไม่มี .copy ให้เขียนว่า {0}(items)",
+	},
+	{
+		reported: `^(\w+) has no (\.\w+) .*did you mean (\.\w+)`,
+		en:       "This {0} has no {1}. Did you mean {2}?",
+		th:       "{0} ไม่มี {1} หมายถึง {2} หรือเปล่า",
+	},
+	{
+		reported: `^(\w+) has no (\.\w+) `,
+		en:       "This {0} has no {1}.",
+		th:       "{0} ไม่มี {1}",
+	},
+	{
+		reported: `^can't assign to (\.\w+) field of (\w+)`,
+		en:       "You cannot set {0} of this {1}. Keep your own data in a dict.",
+		th:       "กำหนดค่า {0} ของ {1} ไม่ได้ ให้เก็บข้อมูลของคุณเองไว้ใน dict",
+	},
+	{
+		reported: `^key (.*) not in dict$`,
+		en:       `The dict has no key {0}. Test for it with "in", or write:`,
+		th:       `dict นี้ไม่มี key {0} ให้ตรวจด้วย "in" ก่อน หรือเขียนว่า`,
+		example:  "items.get(key, default)",
+	},
+	{
+		reported: `^(\w+): (?:missing key|element not found|value not in list)`,
+		en:       `{0}() cannot find that item. Test for it with "in" first.`,
+		th:       `{0}() หาสมาชิกตัวนั้นไม่เจอ ให้ตรวจด้วย "in" ก่อน`,
+	},
+	{
+		reported: `index (\S+) out of range: empty (\w+)`,
+		en:       "The {1} is empty, so it has no index {0}.",
+		th:       "{1} นี้ว่าง จึงไม่มี index {0}",
+	},
+	{
+		reported: `(\w+) index (\S+) out of range \[\S+:(\d+)\]`,
+		en:       "The {0} has no index {1}. Its last index is {2}.",
+		th:       "{0} นี้ไม่มี index {1} เพราะ index สุดท้ายคือ {2}",
+	},
+	{
+		reported: `^(min|max): argument is an empty`,
+		en:       "{0}() got no items. Test for that first:",
+		th:       "{0}() ใช้กับค่าที่ไม่มีสมาชิกไม่ได้ ให้ตรวจก่อน เช่น",
+		example:  "if items:",
+	},
+	{
+		reported: `^(min|max): unexpected keyword argument "default"`,
+		en:       "{0}() has no default in Starlark. Write: {0}(items) if items else default",
+		th:       "{0}() ของ Starlark ไม่มี default ให้เขียนว่า {0}(items) if items else default",
+	},
+	{
+		reported: `during iteration$`,
+		en:       "A loop cannot change the collection that it runs over. Loop over a copy:",
+		th:       "แก้ collection ที่กำลังวน loop อยู่ไม่ได้ ให้วนบนสำเนาแทน เช่น",
+		example:  "for x in list(items):",
+	},
+	{
+		reported: `^local variable (\S+) referenced before`,
+		en: "{0} has no value yet in this function. " +
+			"To change a value outside the function, keep it in a dict:",
+		th:      "ใน function นี้ {0} ยังไม่มีค่า ถ้าจะแก้ค่าที่อยู่นอก function ให้เก็บไว้ใน dict เช่น",
+		example: `state["count"] += 1`,
+	},
+	{
+		reported: `^global variable (\S+) referenced before`,
+		en:       "{0} has no value, because no line has set it since the program started.",
+		th:       "{0} ยังไม่มีค่า เพราะตั้งแต่โปรแกรมเริ่มรอบนี้ยังไม่มีบรรทัดใดกำหนดค่าให้",
+	},
+	{
+		reported: `^function (\S+) called recursively`,
+		en:       "{0}() calls itself, which Starlark does not allow. Use a while loop.",
+		th:       "{0}() เรียกตัวเอง ซึ่ง Starlark ไม่อนุญาต ให้ใช้ while แทน",
+	},
+	{
+		reported: `^function (\S+) (?:accepts|missing|got)`,
+		en:       "The arguments do not match the definition of {0}().",
+		th:       "argument ไม่ตรงกับที่ประกาศไว้ใน {0}()",
+	},
+	{
+		reported: `^unknown binary op: (?:string \+ int|int \+ string)`,
+		en:       "A string and a number cannot be added. Write:",
+		th:       "นำ string มาบวกกับตัวเลขไม่ได้ ให้เขียนว่า",
+		example:  `"order " + str(x)`,
+	},
+	{
+		reported: `NoneType \S+ int|int \S+ NoneType`,
+		en:       "This line uses None as a number. Test for None first, or write:",
+		th:       "บรรทัดนี้ใช้ None เป็นตัวเลข ให้ตรวจก่อนว่าเป็น None หรือไม่ หรือเขียนว่า",
+		example:  "(x or 0)",
+	},
+	{
+		reported: `^unknown binary op: (\w+) (.+) (\w+)$`,
+		en:       `"{1}" does not work between the types {0} and {2}.`,
+		th:       `ใช้ "{1}" ระหว่าง {0} กับ {2} ไม่ได้`,
+	},
+	{
+		reported: `(\w+) [<>]=? (\w+) not implemented`,
+		en: "The types {0} and {1} cannot be sorted or compared by size. " +
+			"Compare numbers instead, such as their offsets.",
+		th: "เทียบมากน้อยระหว่าง {0} กับ {1} ไม่ได้ ให้เทียบตัวเลขแทน เช่น offset",
+	},
+	{
+		reported: `^unhandled index operation (order|record|batch)\[`,
+		en:       "Read a field of this {0} with a dot, not with square brackets.",
+		th:       "ให้อ่าน field ของ {0} ด้วยจุด ไม่ใช่วงเล็บเหลี่ยม",
+	},
+	{
+		reported: `^unhandled index operation (\w+)\[`,
+		en:       "A value of type {0} has no items to read with square brackets.",
+		th:       "ค่าชนิด {0} ใช้วงเล็บเหลี่ยมอ่านสมาชิกไม่ได้",
+	},
+	{
+		reported: `^(?:builtin_function_or_method|function) value is not iterable`,
+		en:       "This loop runs over a function. Add () to call it.",
+		th:       "loop นี้วนบนตัว function ให้เติม () เพื่อเรียกใช้",
+	},
+	{
+		reported: `^(\w+) value is not iterable`,
+		en:       "A loop cannot run over a value of type {0}.",
+		th:       "วน loop บนค่าชนิด {0} ไม่ได้",
+	},
+	{
+		reported: `^invalid call of non-function \((\w+)\)`,
+		en:       "This {0} is not a function. Leave out the ().",
+		th:       "{0} ไม่ใช่ function ให้ลบ () ออก",
+	},
+	{
+		reported: `unhashable(?: type)?: (\w+)`,
+		en:       "A {0} cannot be a key. Use a number, a string or a tuple.",
+		th:       "ใช้ {0} เป็น key ไม่ได้ ให้ใช้ตัวเลข string หรือ tuple",
+	},
+	{
+		reported: `in sequence assignment$|values to unpack`,
+		en:       "The value does not have one item for each name that it is assigned to.",
+		th:       "จำนวนสมาชิกของค่านี้ไม่ตรงกับจำนวนตัวแปรที่รอรับ",
+	},
+	{
+		reported: `(?:division|modulo) by zero$`,
+		en:       "This line divides by zero.",
+		th:       "บรรทัดนี้หารด้วยศูนย์",
+	},
+	{
+		reported: `^range is longer than (\d+)`,
+		en:       "A range may have at most {0} numbers. For an endless loop, write:",
+		th:       "range มีสมาชิกได้ไม่เกิน {0} ตัว ถ้าจะวนไม่รู้จบให้เขียนว่า",
+		example:  "while True:",
+	},
+	{
+		reported: `^excessive repeat|count .*too large`,
+		en:       "This line would make a value that is too large.",
+		th:       "บรรทัดนี้สร้างค่าที่ใหญ่เกินไป",
+	},
+}

@@ -1,0 +1,229 @@
+// Package world plays one history: a program, the services that it calls, and some faults.
+//
+// The log and the file are real segments on crashfs. The topics and the group are on a real broker
+// and coordinator, through step mode's clients. The other services are small models. calls.go lists
+// what a program can call, and each service has a file.
+package world
+
+import (
+	"fmt"
+
+	"go.starlark.net/starlark"
+
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/workshop/program"
+)
+
+// A history that reaches one of these makes no progress.
+const (
+	MaxCalls = 1000
+	MaxSteps = 100_000
+)
+
+// maxEmptyPolls is how many polls in a row end a run, if they find nothing and nothing changes.
+const maxEmptyPolls = 3
+
+// Setup is what a level gives a program.
+type Setup struct {
+	Uses   []string // whole objects such as "db", or single calls such as "consumer.poll"
+	Faults []FaultKind
+
+	Orders     []Order // in the topic OrdersTopic or, if the level has one, at the shop
+	GapAfter   int     // if positive, an offset without a record follows this many orders
+	Uncookable Order
+}
+
+// Ending says why a process has stopped.
+type Ending int
+
+// The last four can end a run.
+const (
+	running Ending = iota
+	restarting
+	Finished // after the program's last line
+	Waiting  // for input that will not come
+	Failed   // at a run-time error
+	Stuck    // at MaxCalls or MaxSteps
+)
+
+// Run is one history. A service that the level does not use stays empty.
+type Run struct {
+	narration.Language
+
+	Faults []Fault
+	Next   []Fault // each fault that could have struck after the last of Faults
+
+	Ending Ending
+	Stop   *program.Error // where a Failed or Stuck program has stopped
+	Calls  int
+	Events []Event // only after Replay
+
+	Network Network
+	Log     Log
+	File    File
+	Kafka   Kafka
+	Kitchen Kitchen
+	DB      Database
+	Bank    Bank
+	Shop    Shop
+
+	setup   *Setup
+	program *program.Program
+	objects starlark.StringDict
+
+	process    *process // that is running now
+	steps      uint64   // of the processes that have stopped
+	emptyPolls int
+	struck     int // how many of Faults have struck
+	outageLeft int // in calls
+
+	isNarrated bool
+	remarks    int
+}
+
+// process is the program from one start until it stops.
+type process struct {
+	isSecondCopy bool
+	ending       Ending
+
+	// The call that it is making.
+	call string
+	line int
+}
+
+// errStopped unwinds a process whose ending has been set.
+var errStopped = &program.Error{}
+
+// Play plays a history. Each of its faults must be in the Next of the history without it.
+//
+// Errors: only failures of the simulation or of the interpreter.
+func Play(setup *Setup, p *program.Program, faults []Fault) (*Run, error) {
+	r := &Run{Language: p.Language, Faults: faults, setup: setup, program: p}
+	return r, r.play()
+}
+
+// Replay is Play with Events.
+func Replay(setup *Setup, p *program.Program, faults []Fault) (*Run, error) {
+	r := &Run{Language: p.Language, Faults: faults, setup: setup, program: p, isNarrated: true}
+	return r, r.play()
+}
+
+func (r *Run) play() (err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("%v", cause)
+		}
+	}()
+	r.process = &process{}
+	r.objects = r.newObjects()
+	r.startServices()
+	r.Ending = r.runUntilEnd(false)
+	if r.HasEndedNormally() {
+		r.offerLastPowerCut()
+	}
+	r.Log.readBack()
+	r.File.readBack()
+	r.Kafka.readBack()
+	if r.struck < len(r.Faults) {
+		return fmt.Errorf("the fault %v does not fit this history", r.Faults[r.struck])
+	}
+	return nil
+}
+
+// must ends the history at a failure of the simulation, which Play then returns. The disks are in
+// memory and arguments are checked, so no program should cause one.
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
+
+func (r *Run) startServices() {
+	switch {
+	case r.setup.Has("log"):
+		r.Log.create()
+	case r.setup.Has("file"):
+		r.createFile()
+	case r.setup.Has("shop"):
+		r.Kafka.start()
+	default:
+		r.Kafka.start()
+		r.Kafka.fill(r.setup.Orders, r.setup.GapAfter)
+	}
+}
+
+// HasEndedNormally reports whether the program has had the chance to do all its work.
+func (r *Run) HasEndedNormally() bool { return r.Ending == Finished || r.Ending == Waiting }
+
+// runUntilEnd runs one copy of the program, and starts it again after each crash or exit().
+func (r *Run) runUntilEnd(isSecondCopy bool) Ending {
+	for {
+		p := &process{isSecondCopy: isSecondCopy}
+		r.process = p
+		r.runProcess(p)
+		r.abandonTransaction()
+		if p.ending != restarting {
+			return p.ending
+		}
+		r.dropUnfinishedWork()
+		r.Network.round = nil
+		r.Kafka.loseConsumer()
+	}
+}
+
+func (r *Run) runProcess(p *process) {
+	thread := &starlark.Thread{Steps: r.steps, Print: r.print}
+	thread.SetMaxExecutionSteps(MaxSteps)
+	thread.OnMaxSteps = func(*starlark.Thread) {
+		p.ending = Stuck
+		thread.Cancel("too many steps")
+	}
+	stepsBefore := r.steps
+	stop := r.program.Run(thread, r.objects)
+	r.steps += thread.Steps - stepsBefore
+
+	p.call, p.line = "", 0
+	switch {
+	case stop == nil:
+		p.ending = Finished
+		r.note("The program reaches its end.", "โปรแกรมทำงานจนจบ")
+	case p.ending == running:
+		p.ending = Failed
+		p.line = stop.Line
+		r.Stop = stop
+		r.tellAs(ErrorEvent, "The program stops with an error.", "โปรแกรมหยุดเพราะเกิด error")
+	case p.ending == Stuck && r.Stop == nil: // or else the second copy is the one that is stuck
+		r.Stop = stop
+	}
+}
+
+// stop ends the running process. The call must return its error.
+func (r *Run) stop(ending Ending) error {
+	r.process.ending = ending
+	return errStopped
+}
+
+// mistake returns a run-time error. It takes the arguments that tell does.
+func (r *Run) mistake(en, th string, args ...any) error {
+	return &program.Error{Message: r.Describe(en, th, args...)}
+}
+
+func (r *Run) exit(arguments) (starlark.Value, error) {
+	r.tell("The program exits, and starts again with no variables.",
+		"โปรแกรม exit แล้วเริ่มใหม่โดยไม่เหลือตัวแปรเดิม")
+	return nil, r.stop(restarting)
+}
+
+// noteProgress keeps the run going for some more empty polls.
+func (r *Run) noteProgress() { r.emptyPolls = 0 }
+
+// noteEmptyPoll returns an error if this poll is the process's last.
+func (r *Run) noteEmptyPoll() error {
+	r.emptyPolls++
+	if r.emptyPolls < maxEmptyPolls {
+		return nil
+	}
+	r.tell("Nothing comes for the third time in a row. The program is only waiting now.",
+		"ไม่มีอะไรเข้ามาเป็นครั้งที่สามติดกัน จากนี้โปรแกรมได้แต่รอ")
+	return r.stop(Waiting)
+}
