@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"runtime"
+	"strings"
 
 	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
@@ -161,8 +162,11 @@ func findLevel(name string) (*level.Level, error) {
 	for _, lv := range level.All() {
 		names = append(names, lv.Name)
 	}
-	return nil, errors.New("unknown level " + cli.Quote(name) + cli.DidYouMean(name, names) +
-		`; "klog workshop" lists the levels`)
+	advice := cli.DidYouMean(name, names)
+	if advice == "" {
+		advice = ": begin with " + option.Or(strings.Join(names, "|"), "or")
+	}
+	return nil, errors.New("unknown level " + cli.Quote(name) + advice)
 }
 
 func languageOf(values map[string]string) narration.Language {

@@ -13,7 +13,7 @@ func TestManualTables(t *testing.T) {
 	doctable.Check(t, "cli.md", "commands", helpTable(t, "command", "--help"))
 	for command, page := range map[string]string{
 		"dump": "cli.md", "recover": "cli.md", "play": "scenario-running.md",
-		"serve": "serve.md", "serve-http": "http.md", "audit": "audit.md",
+		"serve": "serve.md", "serve-http": "http.md", "audit": "audit.md", "workshop": "workshop.md",
 	} {
 		doctable.Check(t, page, command, helpTable(t, "flag", command, "--help"))
 	}

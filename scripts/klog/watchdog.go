@@ -21,7 +21,7 @@ import (
 
 const (
 	judgeTimeLimit   = 30 * time.Second
-	judgeMemoryLimit = 512 << 20
+	judgeMemoryLimit = 256 << 20
 )
 
 // watchdogVariable has the watchdog's process id, in the environment of the process that judges.

@@ -59,7 +59,7 @@ func (t Task) Text() string {
 		wrap(t.Say("Goal: ", "เป้าหมาย: ")+t.Format(lv.Goal), ""),
 		t.faultLines(),
 		t.callLines(),
-		wrap(strings.Join(t.rules(), " "), ""),
+		wrap(strings.Join(t.rules(), "\n"), ""),
 		{t.Say("Try to break it: klog workshop {0} FILE",
 			"ลองทำให้พัง: klog workshop {0} FILE --lang th", lv.Name)},
 	}
@@ -99,13 +99,17 @@ func (t Task) rules() (rules []string) {
 		}
 		rules = append(rules,
 			t.Say("An order has .id, .customer and .price.", "order มี .id, .customer และ .price"),
-			t.Say("A run ends at the third empty {0} in a row, unless some work was done in between.",
+			t.Say(
+				"A run ends at the third empty {0} in a row, unless the program has changed something "+
+					"outside itself in between.",
 				"การรันจะจบเมื่อ {0} ไม่ได้อะไรสามครั้งติดกัน โดยไม่มีงานคืบหน้าระหว่างนั้น", source))
 	}
 	return append(rules, t.Say(
-		"The language is Starlark, which is like a small Python. "+
+		"The language is Starlark: like Python, but without import, class, try, global, is, "+
+			"f-strings or recursion. "+
 			"print() writes into a failure's history.",
-		"ภาษาที่ใช้คือ Starlark ซึ่งคล้าย Python ฉบับย่อ ข้อความจาก print() จะแสดงในลำดับเหตุการณ์ตอนโปรแกรมพัง"))
+		"ภาษาที่ใช้คือ Starlark ซึ่งคล้าย Python แต่ไม่มี import, class, try, global, is, f-string และ "+
+			"recursion ส่วนข้อความจาก print() จะแสดงในลำดับเหตุการณ์ตอนโปรแกรมพัง"))
 }
 
 // JSON returns the parts of the task separately.

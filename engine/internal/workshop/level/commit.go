@@ -7,13 +7,14 @@ var commit = &Level{
 	Title: message{"Commit only what is done", "commit เฉพาะงานที่เสร็จแล้ว"},
 	Task: message{
 		"Four orders are waiting in a topic. Your consumer reads them, and has the kitchen cook them.",
-		"มีสี่ order รออยู่ใน topic consumer ของคุณต้องอ่านแล้วส่งให้ครัวทำ",
+		"มีสี่ order รออยู่ใน topic โดย consumer ของคุณต้องอ่านแล้วส่งให้ครัวทำ",
 	},
 	Goal: message{
 		"Cook every order. Each crash may cause at most one repeat. " +
-			"Without a fault, nothing may be done twice, and the last commit must be the log's end.",
+			"Without a fault, nothing may be done twice, and the last commit must be the offset after " +
+			"the last record.",
 		"ทำให้ครบทุก order โดย crash หนึ่งครั้งทำให้เกิดงานซ้ำได้ไม่เกินหนึ่ง order ถ้าไม่มี fault ห้ามทำอะไรซ้ำ และ " +
-			"commit ครั้งสุดท้ายต้องอยู่ที่ท้าย log",
+			"commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
 	},
 	Start: `while True:
     for record in consumer.poll():
@@ -46,7 +47,7 @@ func checkCommit(c *checker) {
 	c.checkLastCommit()
 	if _, repeats := splitRepeats(c.Kitchen.Cooked); len(repeats) > len(c.Faults) {
 		c.report(Strict,
-			c.Describe("The kitchen cooks {0:repeat}: {1}.", "ครัวทำซ้ำ {0} ครั้ง คือ {1}",
+			c.Describe("The kitchen repeats {0:order}: {1}.", "ครัวทำซ้ำ {0} ครั้ง คือ {1}",
 				len(repeats), repeats),
 			c.Say("This level allows one repeat for each crash.",
 				"ด่านนี้ยอมให้ซ้ำได้หนึ่งครั้งต่อหนึ่ง crash"))

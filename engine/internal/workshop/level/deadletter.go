@@ -12,9 +12,10 @@ var deadLetter = &Level{
 	},
 	Goal: message{
 		"Send order 12, and no other, to the topic \"orders-dlt\". Cook the others. " +
-			"Without a fault, nothing may be done twice, and the last commit must be the log's end.",
+			"Without a fault, nothing may be done twice, and the last commit must be the offset after " +
+			"the last record.",
 		"ส่งเฉพาะ order 12 เข้า topic \"orders-dlt\" และทำ order ที่เหลือให้ครบ ถ้าไม่มี fault ห้ามทำอะไรซ้ำ " +
-			"และ commit ครั้งสุดท้ายต้องอยู่ที่ท้าย log",
+			"และ commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
 	},
 	Start: `while True:
     for record in consumer.poll():

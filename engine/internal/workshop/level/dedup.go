@@ -9,8 +9,8 @@ var dedup = &Level{
 		"You are the broker for two producers, and the network loses messages. " +
 			"Each producer numbers its records from 0, and a batch's sequence is the number of its " +
 			"first record. Producers send in rounds, each with all the batches that have no ack yet.",
-		"คุณคือ broker ของ producer สองตัว และ network ทำข้อความหายได้ producer แต่ละตัวนับ record " +
-			"ของตัวเองจาก 0 และ sequence ของ batch คือเลขของ record แรกใน batch นั้น producer ส่งเป็นรอบ " +
+		"คุณคือ broker ของ producer สองตัว และ network ทำข้อความหายได้\nproducer แต่ละตัวนับ record " +
+			"ของตัวเองจาก 0 และ sequence ของ batch คือเลขของ record แรกใน batch นั้น\nproducer ส่งเป็นรอบ " +
 			"แต่ละรอบจะส่งทุก batch ที่ยังไม่ได้ ack",
 	},
 	Goal: message{

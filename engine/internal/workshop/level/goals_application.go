@@ -30,25 +30,23 @@ func splitRepeats(orders []world.Order) (firsts, repeats world.List[world.Order]
 	return firsts, repeats
 }
 
-// isWithinReach reports whether the program could still get an order: from the cooks, from its
-// database, or from the topic after a restart.
-func (c *checker) isWithinReach(order world.Order) bool {
-	hasOrder := func(r world.Record) bool { return r.Order == order }
-	if slices.ContainsFunc(c.Kitchen.Cooking, hasOrder) || c.DB.Holds(order) {
-		return true
-	}
+// canComeAgain reports whether a restarted consumer would read an order.
+func (c *checker) canComeAgain(order world.Order) bool {
 	restartsAt := c.Kafka.Committed
 	if restartsAt > c.Kafka.LogEnd { // out of range
 		restartsAt = 0
 	}
 	return slices.ContainsFunc(c.Kafka.Topic(world.OrdersTopic).Records, func(r world.Record) bool {
-		return hasOrder(r) && r.Offset >= restartsAt
+		return r.Order == order && r.Offset >= restartsAt
 	})
 }
 
 // reportMissing reports that the work on an order is not done, and whether it still could be.
 func (c *checker) reportMissing(order world.Order, headline string) {
-	if c.isWithinReach(order) {
+	isCooking := slices.ContainsFunc(c.Kitchen.Cooking, func(r world.Record) bool {
+		return r.Order == order
+	})
+	if isCooking || c.DB.Holds(order) || c.canComeAgain(order) {
 		c.reportUndone(headline)
 		return
 	}
@@ -92,19 +90,29 @@ func (c *checker) checkLastCommit() {
 	if len(c.Faults) > 0 || committed == end {
 		return
 	}
-	headline := c.Say("The last commit is offset {0}, but the log ends at offset {1}.",
-		"commit ครั้งสุดท้ายคือ offset {0} แต่ท้าย log คือ offset {1}", committed, end)
+	headline := c.Say("The last commit is offset {0}, but should be {1}, the log's end.",
+		"commit ครั้งสุดท้ายคือ offset {0} แต่ควรเป็น {1} ซึ่งคือท้าย log", committed, end)
 	rule := c.Say(
-		"A commit names the next offset to read: one more than that of the last finished record.",
-		"ค่าที่ commit คือ offset ถัดไปที่จะอ่าน หรือ offset ของ record ล่าสุดที่ทำเสร็จบวกหนึ่ง")
+		"A restart begins at the committed offset, so that must be one more than the offset of the "+
+			"last finished record.",
+		"โปรแกรมที่เริ่มใหม่จะอ่านจาก committed offset ค่านี้จึงต้องเป็น offset ของ record ล่าสุดที่ทำเสร็จบวกหนึ่ง")
 	switch {
 	case committed < 0:
 		c.report(Strict, c.Say("The program never commits an offset.", "โปรแกรมไม่เคย commit offset เลย"),
-			c.Say("As far as Kafka knows, the group has read nothing.",
-				"ในสายตาของ Kafka group นี้ยังไม่ได้อ่านอะไรเลย"))
+			c.Say("As far as Kafka knows, nothing has been read.",
+				"Kafka จึงเห็นว่า group นี้ยังไม่ได้อ่านอะไรเลย"))
+	case committed < end && !c.hasRecordAt(committed):
+		c.report(Strict, headline, c.Say("Offset {0} has no record, so no work on it will ever finish.",
+			"offset {0} ไม่มี record รอไปก็ไม่มีงานของ offset นี้เสร็จ", committed))
 	case committed < end:
 		c.report(Strict, headline, rule)
 	default: // it would skip the next order
 		c.report(Unmet, headline, rule)
 	}
+}
+
+func (c *checker) hasRecordAt(offset int64) bool {
+	return slices.ContainsFunc(c.Kafka.Topic(world.OrdersTopic).Records, func(r world.Record) bool {
+		return r.Offset == offset
+	})
 }

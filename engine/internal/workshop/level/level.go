@@ -108,11 +108,11 @@ func (c *checker) reportUndone(headline string) { c.report(Unmet, headline, c.wh
 
 func (c *checker) whyUndone() string {
 	if c.Ending == world.Waiting {
-		return c.Say("The program is waiting for new orders, with this work still undone.",
-			"โปรแกรมรอ order ใหม่อยู่ ทั้งที่งานนี้ยังค้าง")
+		return c.Say("The program keeps waiting for new orders, with this work still undone.",
+			"โปรแกรมรอ order ใหม่อยู่ ทั้งที่งานนี้ยังไม่เสร็จ")
 	}
 	return c.Say("The program has ended with this work still undone.",
-		"โปรแกรมจบไปแล้ว ทั้งที่งานนี้ยังค้าง")
+		"โปรแกรมจบไปแล้ว ทั้งที่งานนี้ยังไม่เสร็จ")
 }
 
 // times writes a count of two or more.

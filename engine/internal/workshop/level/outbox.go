@@ -21,8 +21,8 @@ var outbox = &Level{
 		"The table and the topic must end with the same orders, in the same order if repeats are " +
 			"ignored. A confirmed order must be in both. " +
 			"Each fault may cost one confirmation, and cause one repeat in the topic.",
-		"สุดท้ายตารางกับ topic ต้องมี order ชุดเดียวกัน และเรียงเหมือนกันเมื่อไม่นับตัวที่ซ้ำ order ที่ยืนยันแล้วต้องอยู่ทั้งสองที่ " +
-			"fault หนึ่งครั้งทำให้ขาดการยืนยันได้หนึ่ง order และซ้ำใน topic ได้หนึ่งครั้ง",
+		"สุดท้ายตารางกับ topic ต้องมี order ชุดเดียวกัน และเรียงเหมือนกันเมื่อไม่นับตัวที่ซ้ำ ส่วน order " +
+			"ที่ยืนยันแล้วต้องอยู่ทั้งสองแห่ง และต่อ fault หนึ่งครั้ง ยอมให้ขาดการยืนยันได้หนึ่ง order และซ้ำใน topic ได้หนึ่งครั้ง",
 	},
 	Start: `while True:
     order = shop.receive()
@@ -37,14 +37,14 @@ var outbox = &Level{
 			"So let the database remember what is still to be sent, and forget that only after the ack. " +
 			"This is called a transactional outbox.",
 		"การเขียนทั้งฐานข้อมูลและ Kafka เรียกว่า dual write ซึ่ง crash แทรกกลางได้เสมอ " +
-			"จึงต้องให้ฐานข้อมูลจำว่าอะไรยังไม่ได้ส่ง และเลิกจำเมื่อได้ ack แล้วเท่านั้น วิธีนี้เรียกว่า transactional outbox",
+			"จึงต้องให้ฐานข้อมูลจำว่าอะไรยังไม่ได้ส่ง และลบรายการออกเมื่อได้ ack แล้วเท่านั้น วิธีนี้เรียกว่า transactional outbox",
 	},
 	AtWork: message{
 		"The relay that sends is usually a process of its own, or reads the database's change log. " +
 			"An outage can outlast any number of retries, and an order can still be sent twice, so its " +
 			"consumers must be idempotent.",
 		"ปกติตัวส่งจะแยกเป็นอีก process หรืออ่านจาก change log ของฐานข้อมูล ระบบอาจล่มนานกว่าจำนวน retry ที่ตั้งไว้ " +
-			"และ order ก็ยังซ้ำได้ consumer ปลายทางจึงต้อง idempotent",
+			"และ order ก็ยังซ้ำได้ ดังนั้น consumer ปลายทางจึงต้อง idempotent",
 	},
 	Setup: world.Setup{
 		Uses:   []string{"shop", "db", "producer"},

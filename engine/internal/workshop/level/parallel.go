@@ -14,9 +14,10 @@ var parallel = &Level{
 	},
 	Goal: message{
 		"Cook every order, with at least two cooking at once at some point. " +
-			"Without a fault, nothing may be done twice, and the last commit must be the log's end.",
+			"Without a fault, nothing may be done twice, and the last commit must be the offset after " +
+			"the last record.",
 		"ทำให้ครบทุก order และต้องมีช่วงที่ทำพร้อมกันอย่างน้อยสอง order ถ้าไม่มี fault ห้ามทำอะไรซ้ำ และ commit " +
-			"ครั้งสุดท้ายต้องอยู่ที่ท้าย log",
+			"ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
 	},
 	Start: `while True:
     for record in consumer.poll():
@@ -28,8 +29,8 @@ var parallel = &Level{
 	Lesson: message{
 		"A commit covers every offset before it. So a parallel consumer never commits past its " +
 			"lowest unfinished record, and does not assume that offsets have no gaps.",
-		"commit หนึ่งครั้งครอบคลุมทุก offset ก่อนหน้า parallel consumer จึงห้าม commit เลย record แรกที่ยังไม่เสร็จ " +
-			"และห้ามถือว่า offset เรียงติดกันเสมอ",
+		"commit หนึ่งครั้งครอบคลุมทุก offset ก่อนหน้า ดังนั้น parallel consumer จึงห้าม commit เลย record " +
+			"แรกที่ยังไม่เสร็จ และห้ามถือว่า offset เรียงติดกันเสมอ",
 	},
 	AtWork: message{
 		"A real stream never ends, so limit the unfinished work, and track it for each partition. " +

@@ -8,14 +8,14 @@ var payment = &Level{
 	Task: message{
 		"Your consumer has the bank charge for each order. " +
 			"The topic has orders 17, 12, 17 and 14, because the till sent one twice.",
-		"consumer ของคุณต้องให้ธนาคารตัดเงินค่า order ใน topic มี order 17, 12, 17 และ 14 " +
+		"consumer ของคุณต้องให้ธนาคารตัดเงินค่า order ตอนนี้ใน topic มี order 17, 12, 17 และ 14 " +
 			"เพราะแคชเชียร์ส่งซ้ำไปหนึ่งครั้ง",
 	},
 	Goal: message{
 		"Charge each order exactly once, even if the program crashes or the bank times out. " +
-			"Without a fault, the last commit must be the log's end.",
-		"ตัดเงินให้ครบ order ละครั้งเดียว แม้โปรแกรมจะ crash หรือธนาคารจะ timeout ถ้าไม่มี fault commit " +
-			"ครั้งสุดท้ายต้องอยู่ที่ท้าย log",
+			"Without a fault, the last commit must be the offset after the last record.",
+		"ตัดเงินให้ครบ order ละครั้งเดียว แม้โปรแกรมจะ crash หรือธนาคารจะ timeout และถ้าไม่มี fault เกิดขึ้น การ " +
+			"commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
 	},
 	Start: `while True:
     for record in consumer.poll():
@@ -53,10 +53,15 @@ var payment = &Level{
 func checkPayment(c *checker) {
 	for _, o := range c.orders {
 		n := count(c.Bank.Charged, o)
-		if n == 0 {
-			c.reportMissing(o, c.Say("Order {0} is not charged.", "ไม่ได้ตัดเงินค่า order {0}", o.ID))
-		}
-		if n > 1 {
+		notCharged := c.Say("Order {0} is not charged.", "ไม่ได้ตัดเงินค่า order {0}", o.ID)
+		switch {
+		case n == 0 && count(c.Bank.Ignored, o) > 0:
+			c.report(Damage, notCharged,
+				c.Say("The bank took it for a repeat, because another order had the same key.",
+					"ธนาคารเข้าใจว่าเป็นรายการซ้ำ เพราะ key ตรงกับของ order อื่น"))
+		case n == 0:
+			c.reportMissing(o, notCharged)
+		case n > 1:
 			c.report(Damage,
 				c.Say("Order {0} is charged {1}.", "order {0} โดนตัดเงิน {1}", o.ID, c.times(n)),
 				c.Say("The customer pays {0} baht for it instead of {1}.",

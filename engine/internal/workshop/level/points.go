@@ -15,15 +15,16 @@ var points = &Level{
 		"Each baht of an order's price earns its customer a point. " +
 			"The topic has orders 17, 12, 17 and 14, because the till sent one twice. " +
 			"The customers are named after their cards, gold and blue.",
-		"ลูกค้าได้บาทละหนึ่งแต้มตามราคาของ order ใน topic มี order 17, 12, 17 และ 14 " +
-			"เพราะแคชเชียร์ส่งซ้ำไปหนึ่งครั้ง เราเรียกลูกค้าตามสีบัตร คือ gold กับ blue",
+		"ลูกค้าได้ 1 แต้มต่อยอดซื้อ 1 บาท ตอนนี้ใน topic มี order 17, 12, 17 และ 14 เพราะแคชเชียร์ส่งซ้ำไปหนึ่งครั้ง " +
+			"เราเรียกลูกค้าตามสีบัตร คือ gold กับ blue",
 	},
 	Goal: message{
 		"Keep each customer's total in the table \"points\", under the key order.customer. " +
 			"Count each order once, even if the program crashes or freezes. " +
-			"Without a fault, the last commit must be the log's end.",
+			"Without a fault, the last commit must be the offset after the last record.",
 		"เก็บแต้มรวมของลูกค้าแต่ละคนในตาราง \"points\" โดยใช้ order.customer เป็น key และนับ order ละครั้งเดียว " +
-			"แม้โปรแกรมจะ crash หรือค้าง ถ้าไม่มี fault commit ครั้งสุดท้ายต้องอยู่ที่ท้าย log",
+			"แม้โปรแกรมจะ crash หรือค้าง และถ้าไม่มี fault เกิดขึ้น การ commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก " +
+			"record สุดท้าย",
 	},
 	Start: `while True:
     for record in consumer.poll():
@@ -82,7 +83,7 @@ func (c *checker) checkTotal(orders ...world.Order) {
 	switch {
 	case !isNumber:
 		c.report(Unmet, headline, c.Say("A total must be a number.", "แต้มรวมต้องเป็นตัวเลข"))
-	case total < float64(want) && slices.ContainsFunc(orders, c.isWithinReach):
+	case total < float64(want) && slices.ContainsFunc(orders, c.canComeAgain):
 		c.reportUndone(headline)
 	default:
 		c.report(Damage, headline, "")

@@ -9,8 +9,8 @@ var rebuild = &Level{
 		"This broker recognises retries, but now it can also crash or lose power. " +
 			"Each producer numbers its records from 0, and a batch's sequence is the number of its " +
 			"first record. Producers send in rounds, each with all the batches that have no ack yet.",
-		"broker ตัวนี้แยก batch ที่ส่งซ้ำได้แล้ว แต่คราวนี้อาจ crash หรือไฟดับด้วย producer แต่ละตัวนับ record " +
-			"ของตัวเองจาก 0 และ sequence ของ batch คือเลขของ record แรกใน batch นั้น producer ส่งเป็นรอบ " +
+		"broker ตัวนี้แยก batch ที่ส่งซ้ำได้แล้ว แต่คราวนี้อาจเจอ crash หรือไฟดับได้\nproducer แต่ละตัวนับ record " +
+			"ของตัวเองจาก 0 และ sequence ของ batch คือเลขของ record แรกใน batch นั้น\nproducer ส่งเป็นรอบ " +
 			"แต่ละรอบจะส่งทุก batch ที่ยังไม่ได้ ack",
 	},
 	Goal: message{
@@ -37,8 +37,8 @@ while True:
 		"Each stored batch names its producer and sequence, so the broker can rebuild its producer " +
 			"state from the log. After a crash, what it reads may be only in the page cache, and needs " +
 			"a sync before an ack.",
-		"ทุก batch ใน log บอก producer และ sequence ของตัวเอง broker จึงสร้าง producer state กลับมาจาก " +
-			"log ได้ แต่หลัง crash สิ่งที่อ่านได้อาจยังอยู่แค่ใน page cache จึงต้อง sync ก่อนตอบ ack",
+		"ทุก batch ใน log บอก producer และ sequence ของตัวเอง ดังนั้น broker จึงสร้าง producer state " +
+			"กลับมาจาก log ได้ แต่หลัง crash สิ่งที่อ่านได้อาจยังอยู่แค่ใน page cache จึงต้อง sync ก่อนตอบ ack",
 	},
 	AtWork: message{
 		"Kafka saves snapshots of the producer state, and reads only the log after the latest one. " +

@@ -14,6 +14,8 @@ const maxRange = 1_000_000
 var builtins = starlark.StringDict{
 	"sum":   starlark.NewBuiltin("sum", sum),
 	"range": starlark.NewBuiltin("range", boundedRange),
+
+	clampName: starlark.NewBuiltin(clampName, clamp),
 }
 
 func sum(_ *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple,

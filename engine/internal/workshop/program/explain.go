@@ -138,6 +138,9 @@ func (p *Program) explainUndefined(name string, scope Scope) string {
 	case name == "time" || name == "sleep":
 		return p.Say("There is no clock here, and no need to sleep. Remove this call.",
 			"ที่นี่ไม่มีนาฬิกาและไม่ต้อง sleep ให้ลบคำสั่งนี้ออก")
+	case name == "__name__":
+		return p.Say("Starlark has no __name__. Call your main function without this test.",
+			"Starlark ไม่มี __name__ ให้เรียก function หลักได้เลยโดยไม่ต้องตรวจ")
 	case replacements[name] != "":
 		return p.Say("Starlark has no {0}. Write: {1}", "Starlark ไม่มี {0} ให้เขียนว่า {1}",
 			name, replacements[name])

@@ -65,13 +65,7 @@ func Compile(source []byte, scope Scope, l narration.Language) (*Program, *Error
 			"ให้บันทึกโปรแกรมเป็นข้อความแบบ UTF-8")}
 	}
 	p := &Program{Language: l, lines: normalize(string(source))}
-	isPredeclared := func(name string) bool {
-		return builtins.Has(name) || slices.Contains(scope.Available, name)
-	}
-	text := strings.Join(p.lines, "\n") + "\n"
-	var err error
-	p.tree, p.compiled, err = starlark.SourceProgramOptions(dialect, fileName, text, isPredeclared)
-	if err != nil {
+	if err := p.compile(scope); err != nil {
 		return nil, p.explainCompileError(err, scope)
 	}
 	if p.compiled.NumLoads() > 0 {
@@ -79,6 +73,18 @@ func Compile(source []byte, scope Scope, l narration.Language) (*Program, *Error
 		return nil, &Error{Line: int(position.Line), Message: l.Format(noImports)}
 	}
 	return p, nil
+}
+
+func (p *Program) compile(scope Scope) (err error) {
+	p.tree, err = dialect.Parse(fileName, strings.Join(p.lines, "\n")+"\n", 0)
+	if err != nil {
+		return err
+	}
+	rewrite(p.tree)
+	p.compiled, err = starlark.FileProgram(p.tree, func(name string) bool {
+		return builtins.Has(name) || slices.Contains(scope.Available, name)
+	})
+	return err
 }
 
 // Run runs the program from its first line, with no variables. objects has a value for each name of
@@ -92,7 +98,11 @@ func (p *Program) Run(thread *starlark.Thread, objects starlark.StringDict) *Err
 	}
 	result := &Error{Message: p.explainRunError(err)}
 	if failed, ok := errors.AsType[*starlark.EvalError](err); ok {
-		for _, frame := range failed.CallStack { // from the outermost
+		frames := failed.CallStack
+		if strings.HasPrefix(failed.Msg, "function ") { // it has refused a call, so show the caller
+			frames = frames[:len(frames)-1]
+		}
+		for _, frame := range frames { // from the outermost
 			if frame.Pos.Filename() == fileName {
 				p.locate(result, frame.Pos.Line)
 			}
@@ -114,6 +124,19 @@ func (p *Program) locate(e *Error, line int32) {
 		_, isExpression := node.(syntax.Expr)
 		return !isExpression
 	})
+}
+
+// UncalledMethod returns the first statement that only names a method, or line 0.
+func (p *Program) UncalledMethod() (line int, method string) {
+	syntax.Walk(p.tree, func(node syntax.Node) bool {
+		if statement, ok := node.(*syntax.ExprStmt); ok && line == 0 {
+			if dot, ok := statement.X.(*syntax.DotExpr); ok {
+				line, method = int(dot.Dot.Line), dot.Name.Name
+			}
+		}
+		return line == 0
+	})
+	return line, method
 }
 
 // CurrentLine returns the line of the program that has called a built-in function.

@@ -14,6 +14,17 @@ var runAdvice = []advice{
 		example:  "if x != None:",
 	},
 	{
+		reported: ` has no \.from_bytes `,
+		en:       "Starlark has no int.from_bytes. Write:",
+		th:       "Starlark ไม่มี int.from_bytes ให้เขียนว่า",
+		example:  "uint32(data, at)",
+	},
+	{
+		reported: `^(?:builtin_function_or_method|function) has no (\.\w+)`,
+		en:       "The value before {0} is a function, which has no {0}. Is a () missing?",
+		th:       "ค่าที่อยู่หน้า {0} เป็น function จึงไม่มี {0} ลืมเติม () หรือเปล่า",
+	},
+	{
 		reported: `^list has no \.sort `,
 		en:       "A list has no .sort in Starlark. Write:",
 		th:       "list ของ Starlark ไม่มี .sort ให้เขียนว่า",

@@ -116,6 +116,16 @@ var syntaxAdvice = []advice{
 		example: `"order {}".format(x)`,
 	},
 	{
+		code: `^\s*(While|For|If|Elif|Else|Def|Return)\b`,
+		en:   "Write the keyword at the start of this line in lower case.",
+		th:   "keyword ที่ต้นบรรทัดนี้ต้องเป็นตัวพิมพ์เล็ก",
+	},
+	{
+		reported: `^excessive nesting`,
+		en:       "This line is nested too deeply.",
+		th:       "บรรทัดนี้ซ้อนกันลึกเกินไป",
+	},
+	{
 		reported: `does not associate`,
 		en:       "Starlark cannot chain comparisons. Write:",
 		th:       "Starlark เปรียบเทียบต่อกันเป็นทอดไม่ได้ ให้เขียนว่า",

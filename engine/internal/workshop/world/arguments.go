@@ -69,6 +69,9 @@ func (c *Call) Signature() string {
 
 // bind matches a program's arguments to a call's parameters, and checks them.
 func (r *Run) bind(c *Call, positional starlark.Tuple, named []starlark.Tuple) (arguments, error) {
+	if len(c.params) == 0 && len(positional)+len(named) > 0 {
+		return nil, r.mistake("{0} takes no arguments.", "{0} ไม่รับ argument", c.Signature())
+	}
 	args := make(arguments, len(c.params))
 	targets := make([]any, 0, 2*len(c.params))
 	for i, p := range c.params {
@@ -90,9 +93,15 @@ func (r *Run) bind(c *Call, positional starlark.Tuple, named []starlark.Tuple) (
 
 func (r *Run) wrongArgument(c *Call, name string, kind paramKind, got starlark.Value) error {
 	switch {
-	case is[Record](got) && (name == "order" || name == "offset"):
-		return r.mistake("{0} takes an {1}, not a whole record. Use record.{1}.",
-			"{0} รับ {1} ไม่ใช่ record ทั้งตัว ให้ใช้ record.{1}", c.Name, name)
+	case is[Record](got) && name == "order":
+		return r.mistake("{0} takes an order, not a record. Use record.order.",
+			"{0} รับ order ไม่ใช่ record ให้ใช้ record.order", c.Name)
+	case name == "order":
+		return r.mistake("{0} takes the order itself, but got {1}.",
+			"{0} ต้องรับตัว order แต่ได้รับ {1}", c.Name, got)
+	case is[Record](got) && name == "offset":
+		return r.mistake("{0} takes the next offset to read, which is a number, not a record.",
+			"{0} รับ offset ถัดไปที่จะอ่าน ซึ่งเป็นตัวเลข ไม่ใช่ record", c.Name)
 	case is[starlark.Int](got) && !isInt64(got):
 		return r.mistake("{0} cannot take a number with more than 64 bits.",
 			"{0} รับตัวเลขที่ยาวเกิน 64 bit ไม่ได้", c.Name)

@@ -9,6 +9,7 @@ import (
 // Bank charges for orders, and remembers idempotency keys for ever.
 type Bank struct {
 	Charged []Order
+	Ignored []Order // because the bank had seen their keys
 
 	keys []string // as text, which is how they would reach a real bank
 }
@@ -32,6 +33,7 @@ func (r *Run) charge(args arguments) (starlark.Value, error) {
 		r.tell("The bank charges {0}. The call returns {1}.",
 			"ธนาคารตัดเงิน {0} และคำสั่งคืน {1}", order, result)
 	case slices.Contains(b.keys, key.String()):
+		b.Ignored = append(b.Ignored, order)
 		r.tell("The bank has seen the key {2}, so it does not charge {0}. The call returns {1}.",
 			"ธนาคารเคยเห็น key {2} แล้ว จึงไม่ตัดเงิน {0} และคำสั่งคืน {1}", order, result, key)
 		return result, nil

@@ -134,9 +134,9 @@ var calls = []Call{
 		do:     (*Run).commitOffset,
 		Help: message{
 			"Saves the offset at which a restart will begin. Without an offset, it saves the position. " +
-				"Returns False if the program has lost the partition.",
-			"บันทึก offset ที่จะเริ่มอ่านเมื่อโปรแกรมเริ่มใหม่ ถ้าไม่ระบุจะใช้ position และคืน False ถ้าโปรแกรมเสีย " +
-				"partition ไปแล้ว",
+				"Returns True, unless another copy of the program has taken over.",
+			"บันทึก offset ที่จะเริ่มอ่านเมื่อโปรแกรมเริ่มใหม่ ถ้าไม่ระบุจะใช้ position ปกติคืน True แต่จะคืน False " +
+				"ถ้าโปรแกรมอีกตัวรับงานไปแล้ว",
 		},
 	},
 	{
@@ -171,8 +171,10 @@ var calls = []Call{
 		params: []param{{"record", aRecord}},
 		do:     (*Run).startCooking,
 		Help: message{
-			"Starts to cook the record's order in the background. A crash drops unfinished work.",
-			"เริ่มทำ order ของ record นี้อยู่เบื้องหลัง ถ้า crash งานที่ยังไม่เสร็จจะหายไป",
+			"Starts to cook the record's order in the background. " +
+				"It is finished only once cooks.wait() has returned it. A crash drops unfinished work.",
+			"เริ่มทำ order ของ record นี้อยู่เบื้องหลัง จะนับว่าเสร็จเมื่อ cooks.wait() คืน record นี้มา ถ้า crash " +
+				"งานที่ยังไม่เสร็จจะหายไป",
 		},
 	},
 	{
@@ -209,7 +211,7 @@ var calls = []Call{
 		do:     (*Run).dbGet,
 		Help: message{
 			"Returns a copy of the value, or None. Any string names a table.",
-			"คืนสำเนาของค่า หรือ None ถ้าไม่มี ชื่อตารางเป็น string อะไรก็ได้",
+			"คืนสำเนาของค่า ถ้าไม่พบ key จะคืน None ส่วนชื่อตารางเป็น string อะไรก็ได้",
 		},
 	},
 	{
@@ -218,7 +220,7 @@ var calls = []Call{
 		do:     (*Run).dbPut,
 		Help: message{
 			"Saves a copy of the value. Outside a transaction, each write is durable at once.",
-			"บันทึกสำเนาของค่า ถ้าอยู่นอก transaction การเขียนแต่ละครั้งจะถาวรทันที",
+			"บันทึกสำเนาของค่า ถ้าอยู่นอก transaction การเขียนแต่ละครั้งจะบันทึกถาวรทันที",
 		},
 	},
 	{
@@ -277,8 +279,10 @@ var calls = []Call{
 		params: []param{{"status?", anything}},
 		do:     (*Run).exit,
 		Help: message{
-			"Starts the program again at its first line, with no variables.",
-			"เริ่มโปรแกรมใหม่จากบรรทัดแรก โดยไม่เหลือตัวแปรเดิม",
+			"Starts the program again at its first line, with no variables, whatever the status. " +
+				"To stop for good, let the program reach its end.",
+			"เริ่มโปรแกรมใหม่จากบรรทัดแรกโดยไม่เหลือตัวแปรเดิม ไม่ว่า status จะเป็นอะไร ถ้าจะหยุดจริง " +
+				"ให้ปล่อยโปรแกรมทำงานจนจบ",
 		},
 	},
 }

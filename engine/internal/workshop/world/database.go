@@ -107,7 +107,7 @@ func (r *Run) dbPut(args arguments) (starlark.Value, error) {
 	if err := r.store(name, key, value); err != nil {
 		return nil, err
 	}
-	r.tell(`Sets the key {1} in "{0}" to {2}.`, `ตั้ง key {1} ใน "{0}" เป็น {2}`, name, key, value)
+	r.tell(`Sets the key {1} in "{0}" to {2}.`, `ตั้งค่าของ key {1} ใน "{0}" เป็น {2}`, name, key, value)
 	return starlark.None, nil
 }
 

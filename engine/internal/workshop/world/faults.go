@@ -68,17 +68,18 @@ var faultTexts = map[FaultKind]struct{ rule, phrase message }{
 	Freeze: {
 		message{
 			"Freeze: before any call outside a transaction, the program may pause for a long time. " +
-				"A second copy takes the partition, does all the work that it finds, and leaves. " +
-				"Then the first copy goes on where it was, and rejoins the group at its next poll.",
+				"Kafka gives its partition (the orders) to a second copy, which does all the work that it " +
+				"finds, and leaves. Then the first copy goes on where it was, and gets the partition back " +
+				"at its next poll.",
 			"ค้าง: โปรแกรมอาจหยุดนิ่งไปนาน ก่อนคำสั่งใดก็ได้ที่อยู่นอก transaction โปรแกรมตัวที่สองจะรับ partition " +
-				"ไปทำงานจนหมดแล้วออก จากนั้นตัวแรกทำต่อจากจุดเดิม และกลับเข้า group ตอน poll ครั้งถัดไป",
+				"ไปทำงานจนหมดแล้วออก จากนั้นตัวแรกทำต่อจากจุดเดิม และได้ partition คืนตอน poll ครั้งถัดไป",
 		},
 		message{"a freeze just before the call on line {0}", "โปรแกรมค้างก่อนคำสั่งในบรรทัด {0}"},
 	},
 	LostRequest: {
 		message{
 			"Lost request: a batch does not arrive in this round, but the batches after it do.",
-			"request หาย: batch หนึ่งมาไม่ถึงในรอบนี้ แต่ batch ที่ตามหลังมาถึง",
+			"request หาย: batch หนึ่งมาไม่ถึงในรอบนี้ แต่ batch ถัดไปมาถึงตามปกติ",
 		},
 		message{"a lost request on line {0}", "request หายที่บรรทัด {0}"},
 	},
@@ -91,15 +92,15 @@ var faultTexts = map[FaultKind]struct{ rule, phrase message }{
 	},
 	Timeout: {
 		message{
-			"Timeout: the call returns False, and you cannot tell whether it has taken effect.",
-			"timeout: คำสั่งคืน False โดยที่คุณไม่รู้ว่าอีกฝั่งทำไปแล้วหรือยัง",
+			"Timeout: a send or a charge returns False, and you cannot tell whether it has taken effect.",
+			"timeout: คำสั่ง send หรือ charge คืน False โดยที่คุณไม่รู้ว่าอีกฝั่งทำไปแล้วหรือยัง",
 		},
 		message{"a timeout on line {0}", "timeout ที่บรรทัด {0}"},
 	},
 	Outage: {
 		message{
-			"Outage: ten such calls in a row time out, without any effect.",
-			"ระบบล่ม: คำสั่งนั้น timeout สิบครั้งติดกัน โดยอีกฝั่งไม่ได้ทำอะไรเลย",
+			"Outage: ten sends or charges in a row time out, without any effect.",
+			"ระบบล่ม: คำสั่ง send หรือ charge จะ timeout สิบครั้งติดกัน โดยอีกฝั่งไม่ได้ทำอะไรเลย",
 		},
 		message{"an outage that begins on line {0}", "ระบบปลายทางเริ่มล่มที่บรรทัด {0}"},
 	},

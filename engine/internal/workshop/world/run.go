@@ -58,6 +58,9 @@ type Run struct {
 	Calls  int
 	Events []Event // only after Replay
 
+	// ExitLine is the line of the last exit(). In a Stuck run, it is 0 unless restarts are the cause.
+	ExitLine int
+
 	Network Network
 	Log     Log
 	File    File
@@ -178,7 +181,7 @@ func (r *Run) runProcess(p *process) {
 		p.ending = Stuck
 		thread.Cancel("too many steps")
 	}
-	stepsBefore := r.steps
+	stepsBefore, callsBefore := r.steps, r.Calls
 	stop := r.program.Run(thread, r.objects)
 	r.steps += thread.Steps - stepsBefore
 
@@ -194,6 +197,10 @@ func (r *Run) runProcess(p *process) {
 		r.tellAs(ErrorEvent, "The program stops with an error.", "โปรแกรมหยุดเพราะเกิด error")
 	case p.ending == Stuck && r.Stop == nil: // or else the second copy is the one that is stuck
 		r.Stop = stop
+		isStuckWithoutRestarts := stepsBefore < MaxSteps/2 && callsBefore < MaxCalls/2
+		if isStuckWithoutRestarts {
+			r.ExitLine = 0
+		}
 	}
 }
 
@@ -211,6 +218,7 @@ func (r *Run) mistake(en, th string, args ...any) error {
 func (r *Run) exit(arguments) (starlark.Value, error) {
 	r.tell("The program exits, and starts again with no variables.",
 		"โปรแกรม exit แล้วเริ่มใหม่โดยไม่เหลือตัวแปรเดิม")
+	r.ExitLine = r.process.line
 	return nil, r.stop(restarting)
 }
 
@@ -223,7 +231,7 @@ func (r *Run) noteEmptyPoll() error {
 	if r.emptyPolls < maxEmptyPolls {
 		return nil
 	}
-	r.tell("Nothing comes for the third time in a row. The program is only waiting now.",
-		"ไม่มีอะไรเข้ามาเป็นครั้งที่สามติดกัน จากนี้โปรแกรมได้แต่รอ")
+	r.tell("Nothing comes for the third time in a row, which ends its run.",
+		"ไม่มีอะไรเข้ามาเป็นครั้งที่สามติดกัน โปรแกรมตัวนี้จึงจบการรัน")
 	return r.stop(Waiting)
 }

@@ -1,0 +1,37 @@
+package workshop
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/internal/workshop/level"
+	"kaenlog/engine/internal/workshop/world"
+	"kaenlog/scripts/doctable"
+)
+
+func TestManualTables(t *testing.T) {
+	levels := doctable.Table{{"level", "goal", "faults"}}
+	faults := doctable.Table{{"fault", "what happens"}}
+	var all world.Setup
+	for _, lv := range level.All() {
+		var kinds []string
+		for _, kind := range lv.Setup.Faults {
+			kinds = append(kinds, string(kind))
+			if !slices.Contains(all.Faults, kind) {
+				all.Faults = append(all.Faults, kind)
+				_, rule, _ := strings.Cut(kind.Rule()[0], ": ")
+				faults.Add(doctable.Code(string(kind)), strings.ToUpper(rule[:1])+rule[1:])
+			}
+		}
+		levels.Add(doctable.Code(lv.Name), lv.Goal[0], doctable.Code(kinds...))
+		all.Uses = append(all.Uses, lv.Setup.Uses...)
+	}
+	calls := doctable.Table{{"call", "what it does"}}
+	for _, call := range all.Calls() {
+		calls.Add(doctable.Code(call.Signature()), call.Help[0])
+	}
+	doctable.Check(t, "workshop.md", "levels", levels.String())
+	doctable.Check(t, "workshop.md", "faults", faults.String())
+	doctable.Check(t, "workshop.md", "calls", calls.String())
+}

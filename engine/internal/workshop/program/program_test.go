@@ -1,0 +1,182 @@
+package program
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"go.starlark.net/starlark"
+
+	"kaenlog/engine/internal/text/narration"
+)
+
+func run(source string, l narration.Language) (printed string, compiles bool, _ *Error) {
+	scope := Scope{Available: []string{"consumer"}, Withheld: []string{"db"}}
+	p, err := Compile([]byte(source), scope, l)
+	if err != nil {
+		return "", false, err
+	}
+	thread := &starlark.Thread{Print: func(_ *starlark.Thread, text string) { printed += text }}
+	err = p.Run(thread, nil)
+	return printed, true, err
+}
+
+type mistake struct {
+	source string
+	line   int
+	advice string
+}
+
+// checkMistakes runs each source after a line that defines x.
+func checkMistakes(t *testing.T, shouldCompile bool, mistakes []mistake) {
+	hasThai := regexp.MustCompile(`\p{Thai}`)
+	for _, m := range mistakes {
+		source := "x = [1]\n" + m.source
+		_, compiles, err := run(source, narration.Language{})
+		if err == nil || compiles != shouldCompile || err.Line != m.line+1 ||
+			!strings.Contains(err.Message, m.advice) {
+			t.Errorf("%q: got %#v, want %q on line %d", source, err, m.advice, m.line+1)
+			continue
+		}
+		if _, _, err := run(source, narration.Language{Thai: true}); !hasThai.MatchString(err.Message) {
+			t.Errorf("%q in Thai: %s", source, err)
+		}
+	}
+}
+
+func TestACompileErrorSaysWhatToWrite(t *testing.T) {
+	checkMistakes(t, false, []mistake{
+		{"x = x is None", 1, "x == None"},
+		{"if x is not None:\n  pass", 1, "x != None"},
+		{"try:\n  pass\nexcept:\n  pass", 1, "returns False"},
+		{"del x[0]", 1, ".pop(key)"},
+		{"def f():\n  global x", 2, "in a dict"},
+		{"import time", 1, "nothing to import"},
+		{"from a import b", 1, "nothing to import"},
+		{"load('a', 'b')", 1, "nothing to import"},
+		{"class A:\n  pass", 1, "functions and a dict"},
+		{"print(f'it is {x}')", 1, ".format(x)"},
+		{"x = 1 < x < 3  # try this", 1, "1 < x and x < 3"},
+		{"x = {1, 2}", 1, "set([1, 2])"},
+		{"x = {1}", 1, "set([1, 2])"},
+		{"x = {y for y in x}", 1, "set([1, 2])"},
+		{"sum(y for y in x)", 1, "square brackets"},
+		{"x = (y\n  for y in x)", 2, "square brackets"},
+		{"raise x", 1, "exit()"},
+		{"assert x", 1, "fail("},
+		{"with x:\n  pass", 1, "db.begin()"},
+		{"await x", 1, "Leave the word out"},
+		{"yield x", 1, "Return a list"},
+		{"if y := x:\n  pass", 1, "line of its own"},
+		{"x = y = 0", 1, "each assignment"},
+		{"x = 2 ** 3", 1, "1 << n"},
+		{"x = 1_000", 1, "underscores"},
+		{"x: int = 1", 1, "annotations"},
+		{"def f(a: int):\n  pass", 1, "annotations"},
+		{"def f() -> int:\n  pass", 1, "annotations"},
+		{"for y in x:\n  pass\nelse:\n  pass", 3, "a loop cannot"},
+		{"if x:\n  pass\nelse if x:\n  pass", 3, "elif"},
+		{"if x\n  pass", 1, "colon"},
+		{"if x = 1:\n  pass", 1, "=="},
+		{"if x:\npass", 2, "indented block"},
+		{"if x:\n\n# later", 1, "indented block"},
+		{"  pass", 1, "too far"},
+		{"if x:\n    pass\n  pass", 3, "matches no block"},
+		{"print(len(')')\nx = 1", 1, "never closed"},
+		{"x = 'a", 1, "closing quote"},
+		{"x = “a”", 1, "straight"},
+		{"// note", 1, "with #"},
+		{"x = x && x", 1, "instead of &&"},
+		{"x++", 1, "x += 1"},
+		{"x =\npass", 1, "incomplete"},
+		{"print x", 1, "missing"},
+		{"x = $", 1, "does not expect"},
+		{"break", 1, "inside a loop"},
+		{"return", 1, "inside a function"},
+		{"x[1:] = x", 1, "left side"},
+		{"consumr.poll()", 1, "mean consumer?"},
+		{"offset = 1\nprint(ofset)", 2, "mean offset?"},
+		{"x = true", 1, "mean True?"},
+		{"x = null", 1, "None"},
+		{"db.get()", 1, "It has: consumer"},
+		{"time.sleep(1)", 1, "no clock"},
+		{"print(later)\nlater = 1", 1, "no value here"},
+		{"While x:\n  pass", 1, "lower case"},
+		{"print(__name__)", 1, "without this test"},
+		{"zebra", 1, "Give it a value"},
+	})
+}
+
+func TestARunTimeErrorSaysWhatToWrite(t *testing.T) {
+	checkMistakes(t, true, []mistake{
+		{"None.id", 1, "is None"},
+		{"x.sort()", 1, "sorted("},
+		{"x.reverse()", 1, "reversed("},
+		{"x.count(1)", 1, "len(["},
+		{"x.copy()", 1, "list(items)"},
+		{"x.apend(1)", 1, "mean .append?"},
+		{"int.from_bytes(x)", 1, "uint32"},
+		{"x.pop.id", 1, "() missing"},
+		{"x.zzz", 1, "has no .zzz"},
+		{"x.y = 1", 1, "cannot set .y"},
+		{"{}[(1, 2)]", 1, "no key (1, 2)"},
+		{"{}.pop(1)", 1, "cannot find"},
+		{"x.remove(5)", 1, "cannot find"},
+		{"[][0]", 1, "is empty"},
+		{"x[3]", 1, "last index is 0"},
+		{"min([])", 1, "no items"},
+		{"min(x, default=0)", 1, "else default"},
+		{"for y in x:\n  x.remove(y)", 2, "over a copy"},
+		{"def f():\n  x += [1]\nf()", 2, "in a dict"},
+		{"if not x:\n  y = 1\nx = y", 3, "since the program started"},
+		{"def f():\n  len(x)\n  f()\nf()", 3, "calls itself"},
+		{"def f():\n  pass\nf(1)", 3, "do not match"},
+		{"'a' + 1", 1, "str(x)"},
+		{"None + 1", 1, "None as a number"},
+		{"1 > None", 1, "None as a number"},
+		{"x - 1", 1, "list and int"},
+		{"sorted([{}, {}])", 1, "cannot be sorted"},
+		{"None[0]", 1, "no items"},
+		{"[y for y in len]", 1, "Add ()"},
+		{"[y for y in 1]", 1, "type int"},
+		{"x()", 1, "not a function"},
+		{"{x: 1}", 1, "cannot be a key"},
+		{"a, b = x", 1, "each name"},
+		{"1 // 0", 1, "zero"},
+		{"max(range(1 << 24))", 1, "at most 1000000"},
+		{"range(-1 << 63, (1 << 63) - 1)", 1, "at most 1000000"},
+		{"x * (1 << 40)", 1, "too large"},
+		{"fail('why')", 1, "fail(): why"},
+		{"int('a')", 1, "Starlark reports: int"},
+	})
+}
+
+func TestProgramsThatPrintSix(t *testing.T) {
+	for name, source := range map[string]string{
+		"sum":                "print(sum(set([2, 3, 3]), 1))",
+		"a loop at the top":  "x = 0\nwhile x < 6:\n  x += 1\nprint(x)",
+		"a BOM and CRLF":     "\uFEFFif True:\r\n  print(6)\r\n",
+		"tabs beside spaces": "if True:\n    x = 6\n\tprint(x)",
+		"an indented paste":  "# task\n\n    if True:\n      x = 6\n \n    print(x)\n  ",
+		"no-break spaces":    "if True:\n\u00A0\u00A0print(6)",
+		"huge slice bounds":  "print('6'[-1 << 40:1 << 32] + '7'[1 << 70:None])",
+		"the largest size":   "print(6)" + strings.Repeat("#", MaxBytes-8),
+	} {
+		if printed, _, err := run(source, narration.Language{}); err != nil || printed != "6" {
+			t.Errorf("%s: printed %q, error %v", name, printed, err)
+		}
+	}
+}
+
+func TestASourceMustBeShortText(t *testing.T) {
+	for source, want := range map[string]string{
+		strings.Repeat("#", MaxBytes+1): "16 KiB",
+		"\xff\xfep\x00":                 "UTF-8",
+		"pass\n\x00pass":                "UTF-8",
+	} {
+		_, compiles, err := run(source, narration.Language{})
+		if compiles || !strings.Contains(err.Message, want) {
+			t.Errorf("%.20q: %v", source, err)
+		}
+	}
+}
