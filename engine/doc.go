@@ -107,6 +107,8 @@
 // and internal/audit/search plays scripts of faults until the model shows a problem.
 // internal/audit/judge turns those verdicts into the answer.
 //
+// workshop searches for faults that break a learner's own program: see internal/workshop.
+//
 // # Which file to read first
 //
 //  1. batch/doc.go, batch/layout.go: the record batch, byte by byte
