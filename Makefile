@@ -4,7 +4,7 @@ PORT ?= 8080
 OUT ?= dist
 AT ?=
 PREFIX ?= $(HOME)/.local
-BENCH ?= beside,tools,npm,build,sizes,site,edge
+BENCH ?= beside,tools,npm,build,sizes,workshop,site,edge
 FUZZTIME ?= 10s
 
 # Some shells leave the ~ in PREFIX=~/dir unexpanded.

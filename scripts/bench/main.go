@@ -23,13 +23,14 @@ import (
 	"kaenlog/scripts/internal/tree"
 )
 
-// parts are the groups of rows. Each has a heading in the table. The site and the edge need the
-// npm packages of site/.
+// parts are the groups of rows. Each has a heading in the table. The workshop, the site and the
+// edge need the npm packages of site/.
 var parts = map[string]func(*bench) ([]row, error){
 	"site":       (*bench).site,
 	"scenarios":  (*bench).scenarios,
 	"kafka-mode": (*bench).kafkaMode,
 	"audit":      (*bench).audit,
+	"workshop":   (*bench).workshop,
 	"sizes":      (*bench).sizes,
 	"growth":     (*bench).growth,
 	"serve":      (*bench).serve,
@@ -38,7 +39,7 @@ var parts = map[string]func(*bench) ([]row, error){
 
 func main() {
 	only := flag.String("only", "scenarios,kafka-mode,audit,growth,serve",
-		"the parts to measure; the others are sizes, site and edge")
+		"the parts to measure; the others are sizes, workshop, site and edge")
 	dir := flag.String("dir", "", "directory for temporary files, which selects the disk to "+
 		"measure (default: .build of the repository)")
 	flag.StringVar(&release, "against", lastRelease,

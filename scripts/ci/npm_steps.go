@@ -60,6 +60,8 @@ func (s *session) installTests() error {
 		[]string{"GOFLAGS=-trimpath " + os.Getenv("GOFLAGS"), "CGO_ENABLED=0"})
 }
 
+func (s *session) workshopBench() error { return s.onSite("bench:workshop", desktopChromium) }
+
 func (s *session) siteBench() error { return s.onSite("bench:site", desktopChromium) }
 
 // onSite runs an npm script that needs the built site.

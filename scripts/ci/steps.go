@@ -72,6 +72,7 @@ var benchmarks = []step{
 	{"go", "the engine's Go benchmarks", (*session).goBench},
 	{"build", "build the site and its downloads", (*session).build},
 	{"sizes", "sizes and their targets", (*session).sizesBench},
+	{"workshop", "the workshop's verdicts", (*session).workshopBench},
 	{"site", "a learner's waits", (*session).siteBench},
 	{"edge", "edge latency", (*session).edgeBench},
 	{"browser", "another name for site", (*session).siteBench},

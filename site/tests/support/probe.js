@@ -17,6 +17,12 @@ export const compile = (program, jumps) =>
 
 export const compileProbe = (jumps = "on") => compile("./scripts/site/toolchain/probe", jumps);
 
+/** Returns the script that defines the class Go. */
+export function goRuntimeScript() {
+  const goroot = String(go(["env", "GOROOT"])).trim();
+  return readFileSync(join(goroot, "lib/wasm/wasm_exec.js"), "utf8");
+}
+
 export const PROBE_RESULTS = {
   panics: [
     "runtime error: integer divide by zero",
@@ -37,9 +43,8 @@ export const PROBE_RESULTS = {
  * @param {string} module an expression for the compiled probe, which may use await
  */
 export function probeExpression(module) {
-  const goroot = String(go(["env", "GOROOT"])).trim();
   return `(async () => {
-    ${readFileSync(join(goroot, "lib/wasm/wasm_exec.js"), "utf8")}
+    ${goRuntimeScript()}
     globalThis.probeResults = null;
     const go = new Go();
     await go.run(await WebAssembly.instantiate(${module}, go.importObject));

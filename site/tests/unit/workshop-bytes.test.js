@@ -1,0 +1,39 @@
+// The workshop's judge gives the same bytes natively and in wasm.
+
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { runInThisContext } from "node:vm";
+
+import { makeFolder } from "../support/pack.js";
+import { ciTest } from "../support/tier.js";
+import { compileJudge, startJudgeExpression, workshopPrograms } from "../support/workshop.js";
+
+const root = fileURLToPath(new URL("../../..", import.meta.url));
+
+/** Programs whose results could depend on the platform. */
+const UNUSUAL = [
+  "print(1 << 31, 3 << 70, 0.1 * 3 + 0.2, hash('a long string to hash'), dir(db))",
+  "print(set(['a long string to hash', 'another long string', 'ชา']), {2: 1, 1: 2})",
+  "n = 0\nwhile True:\n  n += 1\n  if n > 9990: print(n)",
+  "x = db is None",
+  "#".repeat(17_000),
+  "(".repeat(5000),
+].map((source) => ({ level: "points", name: source.slice(0, 30), source }));
+
+ciTest("each program has the native verdict in wasm", async () => {
+  const klog = join(makeFolder(), "klog");
+  execFileSync("go", ["build", "-o", klog, "./scripts/klog"], { cwd: root });
+  const judge = await runInThisContext(startJudgeExpression())(compileJudge());
+
+  const programs = [...workshopPrograms(klog), ...UNUSUAL];
+  assert.ok(programs.length > 70);
+  for (const [index, { level, name, source }] of programs.entries()) {
+    const lang = index % 2 ? "th" : "en";
+    const native = spawnSync(klog, ["workshop", level, "-", "--lang", lang, "--format", "json"],
+      { input: source, encoding: "utf8" });
+    assert.equal(`${await judge(source, { level, lang })}\n`, native.stdout, `${level} ${name}`);
+  }
+  assert.match(await judge("", { level: "none" }), /^\{"error":"unknown level/);
+});
