@@ -144,9 +144,10 @@ func whyStopped(err error, l narration.Language) string {
 	switch {
 	case errors.Is(err, ErrTimeLimit):
 		return l.Say(
-			"The search took too much time. Look for a very large range, list or string, or for "+
+			"The search took too much time. Look for a very large number, range, list or string, or for "+
 				"hundreds of calls in one run.",
-			"การค้นหาใช้เวลานานเกินไป ลองดูว่ามี range, list หรือ string ที่ใหญ่มาก หรือเรียกคำสั่งหลายร้อยครั้งต่อการรันหรือไม่")
+			"การค้นหาใช้เวลานานเกินไป ลองดูว่ามีตัวเลข range, list หรือ string ที่ใหญ่มาก "+
+				"หรือเรียกคำสั่งหลายร้อยครั้งต่อการรันหรือไม่")
 	case errors.Is(err, ErrMemoryLimit):
 		return l.Say("The program used too much memory. Look for a list or a string that keeps growing.",
 			"โปรแกรมใช้หน่วยความจำมากเกินไป ลองดูว่ามี list หรือ string ที่โตไม่หยุดหรือไม่")

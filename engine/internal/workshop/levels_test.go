@@ -88,6 +88,14 @@ func TestEachProgramGetsItsVerdict_CI(t *testing.T) {
 	checkGolden(t, "verdicts.txt", texts.String())
 }
 
+func TestEachBrokerLevelPointsToAFileOfTheEngine(t *testing.T) {
+	for _, lv := range level.Tracks[0].Levels {
+		if _, err := os.ReadFile("../../../" + lv.EngineFile); err != nil {
+			t.Errorf("%s: %v", lv.Name, err)
+		}
+	}
+}
+
 func BenchmarkSolution(b *testing.B) {
 	for _, lv := range level.All() {
 		solution := programsOf(b, lv.Name).Files[0].Data

@@ -55,6 +55,10 @@ func (r *Report) debriefLines() (lines []string) {
 		lines = append(lines, "")
 		lines = append(lines, wrap(paragraph, "")...)
 	}
+	if r.Level.EngineFile != "" {
+		lines = append(lines, "", r.Say("Our engine's Go for this job is in {0}.",
+			"code Go ที่ทำหน้าที่นี้ใน engine ของเราอยู่ที่ {0}", r.Level.EngineFile))
+	}
 	levels := level.All()
 	if next := slices.Index(levels, r.Level) + 1; next < len(levels) {
 		lines = append(lines, "", r.Say("Next: klog workshop {0}",

@@ -40,6 +40,7 @@ while True:
 		"Kafka จำแค่ห้า batch ล่าสุดของแต่ละ producer ใน partition นี่คือเหตุที่ idempotent producer มี request " +
 			"ค้างได้ไม่เกินห้าตัว",
 	},
+	EngineFile: "engine/producer/table.go",
 	Setup: world.Setup{
 		Uses:   []string{"network", "log"},
 		Faults: []world.FaultKind{world.LostRequest, world.LostAck},

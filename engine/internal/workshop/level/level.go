@@ -19,6 +19,7 @@ type Level struct {
 
 	// For a program that holds: the pattern, and what is different at work or in Kafka.
 	Lesson, AtWork narration.Message
+	EngineFile     string // where our own broker does this job, or ""
 
 	Setup     world.Setup
 	MaxFaults int

@@ -32,6 +32,7 @@ var produce = &Level{
 		"โดยค่าเริ่มต้น Kafka ตอบ ack โดยไม่ fsync เมื่อใช้ acks=all จะอาศัยสำเนาบน broker ตัวอื่น " +
 			"ซึ่งไม่น่าจะไฟดับพร้อมกัน",
 	},
+	EngineFile: "engine/partition/produce.go",
 	Setup: world.Setup{
 		Uses:   []string{"network", "log"},
 		Faults: []world.FaultKind{world.Crash, world.PowerCut},

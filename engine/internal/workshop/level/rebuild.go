@@ -46,6 +46,7 @@ while True:
 		"Kafka เก็บ snapshot ของ producer state ไว้ แล้วอ่านเฉพาะ log ส่วนที่อยู่หลัง snapshot ล่าสุด โดยจำ " +
 			"producer ละห้า batch และตามค่าเริ่มต้นจะตอบ ack โดยไม่ fsync",
 	},
+	EngineFile: "engine/producer/table.go",
 	Setup: world.Setup{
 		Uses:   []string{"network", "log"},
 		Faults: []world.FaultKind{world.Crash, world.PowerCut, world.LostRequest, world.LostAck},

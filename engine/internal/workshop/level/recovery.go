@@ -40,6 +40,7 @@ file.truncate(end)
 		"Kafka ทำแบบนี้หลังปิดตัวไม่เรียบร้อย และสร้าง index ใหม่ด้วย เนื่องจาก Kafka ตอบ ack โดยไม่ fsync " +
 			"ส่วนที่ตัดทิ้งจึงอาจมี batch ที่ ack ไปแล้ว ซึ่ง follower จะ fetch กลับมาจาก leader",
 	},
+	EngineFile: "engine/segment/scan.go",
 	Setup: world.Setup{
 		Uses:   []string{"file", "uint32", "crc32c"},
 		Faults: []world.FaultKind{world.Cut, world.Zeros, world.Flip},

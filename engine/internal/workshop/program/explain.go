@@ -145,13 +145,23 @@ func (p *Program) explainUndefined(name string, scope Scope) string {
 		return p.Say("Starlark has no {0}. Write: {1}", "Starlark ไม่มี {0} ให้เขียนว่า {1}",
 			name, replacements[name])
 	}
-	known := slices.Concat(variables, scope.Available, builtins.Keys(), starlark.Universe.Keys())
+	known := slices.Concat(variables, scope.Available, builtinsLike(name))
 	if near := option.Near(name, known); len(near) > 0 && len(name) > 1 {
 		return p.Say("{0} is not defined. Did you mean {1}?", "ไม่รู้จักชื่อ {0} หมายถึง {1} หรือเปล่า",
 			name, near[0])
 	}
 	return p.Say("{0} is not defined. Give it a value before this line.",
 		"ไม่รู้จักชื่อ {0} ให้กำหนดค่าก่อนถึงบรรทัดนี้", name)
+}
+
+// builtinsLike returns the built-in names with the same first letter and nearly the same length.
+// There are so many that most short words are near one, as "order" is near "ord".
+func builtinsLike(name string) []string {
+	all := slices.Concat(builtins.Keys(), starlark.Universe.Keys())
+	return slices.DeleteFunc(all, func(builtin string) bool {
+		extra := len(name) - len(builtin)
+		return extra < -1 || extra > 1 || !strings.EqualFold(name[:1], builtin[:1])
+	})
 }
 
 // variables returns the names that the program defines anywhere.

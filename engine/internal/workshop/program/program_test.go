@@ -103,7 +103,9 @@ func TestACompileErrorSaysWhatToWrite(t *testing.T) {
 		{"print(later)\nlater = 1", 1, "no value here"},
 		{"While x:\n  pass", 1, "lower case"},
 		{"print(__name__)", 1, "without this test"},
-		{"zebra", 1, "Give it a value"},
+		{"prnt(x)", 1, "mean print?"},
+		{"order", 1, "Give it a value"},
+		{"done", 1, "Give it a value"},
 	})
 }
 

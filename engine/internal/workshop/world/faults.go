@@ -189,7 +189,7 @@ func (r *Run) offerProcessFaults() error {
 	default:
 		return nil
 	}
-	r.emptyPolls = 0
+	r.noteProgress()
 	return r.stop(restarting)
 }
 
@@ -204,20 +204,30 @@ func (r *Run) offerLastPowerCut() {
 func (r *Run) freeze() error {
 	r.tellAs(FaultEvent, "The program freezes before this call, so a second copy takes the partition.",
 		"โปรแกรมค้างก่อนคำสั่งนี้ โปรแกรมตัวที่สองจึงรับ partition ไป")
-	first := r.process
 	thaw := r.Kafka.freezeConsumer()
-	r.emptyPolls = 0
-	ending := r.runUntilEnd(true)
-	r.process = first
+	ending := r.runSecondCopy()
 	if ending == Failed || ending == Stuck {
 		return r.stop(ending)
 	}
 	thaw()
-	r.emptyPolls = 0
 	r.Calls++ // so that a later fault cannot be taken for one at the second copy's last call
 	r.note("The second copy leaves. The first wakes up, unaware of what has happened.",
 		"ตัวที่สองออกจาก group แล้วตัวแรกตื่นขึ้นมาทำต่อ โดยไม่รู้ว่าเกิดอะไรขึ้น")
 	return nil
+}
+
+// runSecondCopy counts the copy's empty polls separately. The first copy's count then goes on,
+// unless something has happened that resets it.
+func (r *Run) runSecondCopy() Ending {
+	first, emptyPolls, resets := r.process, r.emptyPolls, r.resets
+	r.emptyPolls = 0
+	ending := r.runUntilEnd(true)
+	r.process = first
+	r.emptyPolls = 0
+	if r.resets == resets {
+		r.emptyPolls = emptyPolls
+	}
+	return ending
 }
 
 // offerTimeout decides what the network does to a call of another system.

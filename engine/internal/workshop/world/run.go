@@ -77,6 +77,7 @@ type Run struct {
 	process    *process // that is running now
 	steps      uint64   // of the processes that have stopped
 	emptyPolls int
+	resets     int // of emptyPolls
 	struck     int // how many of Faults have struck
 	outageLeft int // in calls
 
@@ -223,7 +224,10 @@ func (r *Run) exit(arguments) (starlark.Value, error) {
 }
 
 // noteProgress keeps the run going for some more empty polls.
-func (r *Run) noteProgress() { r.emptyPolls = 0 }
+func (r *Run) noteProgress() {
+	r.emptyPolls = 0
+	r.resets++
+}
 
 // noteEmptyPoll returns an error if this poll is the process's last.
 func (r *Run) noteEmptyPoll() error {

@@ -86,6 +86,8 @@ func TestWhatAProgramSees(t *testing.T) {
 		{"the third empty poll ends the run", app, drain + "pass", nil, ". ."},
 		{"exit keeps the count of empty polls", app, drain + "exit()", nil, ". ."},
 		{"a crash resets it", app, drain + "pass", []Fault{{Crash, 4, 0}}, ". . . ."},
+		{"a freeze alone does not", app, "consumer.commit(5)\n" + drain + "pass",
+			[]Fault{{Freeze, 5, 0}}, ". . . ."},
 		{"only a new commit resets it", app, drain + "consumer.commit()", nil, ". . ."},
 		{"only a new value resets it", app, drain + "db.put('t', 1, [2])", nil, ". . ."},
 		{"a rollback does not reset it", app,
