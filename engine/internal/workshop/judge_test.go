@@ -108,7 +108,9 @@ func TestAPrintedTaskIsAProgramWithRoomToGrow(t *testing.T) {
 	}
 }
 
-// Any text gets a report with valid JSON, and no history causes a failure of the simulation.
+// Invariants:
+//  1. Any text gets a report with a headline and valid JSON.
+//  2. No history causes a failure of the simulation.
 func FuzzJudge(f *testing.F) {
 	levels := level.All()
 	for i, lv := range levels {
