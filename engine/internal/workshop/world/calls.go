@@ -6,7 +6,7 @@ import (
 	"kaenlog/engine/internal/text/narration"
 )
 
-// Call is something that a program can call. Faults strike only at the methods of an object.
+// Call is something that a program can call. No fault strikes at one that is not a method.
 type Call struct {
 	Name string // "object.method", or the name of a function
 	Help narration.Message

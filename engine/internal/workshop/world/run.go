@@ -36,7 +36,7 @@ type Setup struct {
 // Ending says why a process has stopped.
 type Ending int
 
-// The last four can end a run.
+// A whole run ends with one of the exported values.
 const (
 	running Ending = iota
 	restarting
