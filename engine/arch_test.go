@@ -28,7 +28,7 @@ var layers = []string{
 	"internal/cliargs",
 	"cli",
 	"internal/workshop",
-	"internal/workshop/level",
+	"internal/workshop/level internal/workshop/picture",
 	"internal/workshop/world",
 	"internal/workshop/program",
 	"internal/audit/judge",

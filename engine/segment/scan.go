@@ -125,6 +125,7 @@ func (s *Scanner) check() error {
 	}
 	s.head = batch.Batch(head[:batch.HeaderSize])
 	if size <= scanBuffer {
+		//lesson:begin check-crc
 		whole, err := s.bytes(s.pos, int(size))
 		if err != nil {
 			return err
@@ -134,6 +135,7 @@ func (s *Scanner) check() error {
 		if err := batch.CheckStoredSum(s.head, sum); err != nil {
 			return at(err, s.pos)
 		}
+		//lesson:end check-crc
 	} else if err := s.checkLarge(size); err != nil {
 		return err
 	}

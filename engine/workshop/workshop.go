@@ -68,17 +68,6 @@ func Command(open func(path string) (io.ReadCloser, error), watchdog Watchdog) c
 	return cli.Other{Name: "workshop", Summary: summary, Run: c.run}
 }
 
-// Page judges a program for the wasm module. The request has "level" and "lang", and the answer is
-// the command's JSON, or has only "error". The caller must be able to end the module.
-func Page(source []byte, request map[string]string) []byte {
-	lv, err := findLevel(request["level"])
-	if err != nil {
-		return jsonenc.Append(nil, jsonenc.Object{"error", err.Error()})
-	}
-	report := judge.Judge(lv, source, judge.Options{Language: languageOf(request)})
-	return jsonenc.Append(nil, report.JSON())
-}
-
 type command struct {
 	open     func(path string) (io.ReadCloser, error)
 	watchdog Watchdog

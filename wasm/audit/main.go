@@ -14,5 +14,5 @@ import (
 )
 
 func main() {
-	lesson.Serve(map[string]lesson.Handler{"audit": audit.Page(), "workshop": workshop.Page})
+	lesson.Serve(map[string]lesson.Handler{"audit": audit.Page(), "workshop": workshop.Page()})
 }

@@ -12,7 +12,7 @@ import (
 // explainFailure replays the history that the search has chosen. It names what went wrong, and then
 // the faults.
 func (r *Report) explainFailure(s *search) error {
-	run, err := world.Replay(&r.Level.Setup, s.program, s.shown.faults)
+	run, err := s.replay(s.shown.faults)
 	if err != nil {
 		return err
 	}

@@ -56,7 +56,7 @@ func (t Task) Text() string {
 	sections := [][]string{
 		{lv.Name + ": " + t.Format(lv.Title)},
 		wrap(t.Format(lv.Task), ""),
-		wrap(t.Say("Goal: ", "เป้าหมาย: ")+t.Format(lv.Goal), ""),
+		wrap(t.Say("Goal: ", "เป้าหมาย: ")+lv.WholeGoal(t.Language), ""),
 		t.faultLines(),
 		t.callLines(),
 		wrap(strings.Join(t.rules(), "\n"), ""),
@@ -91,7 +91,9 @@ func (t Task) callLines() []string {
 }
 
 // rules returns what neither the calls nor the faults say.
-func (t Task) rules() (rules []string) {
+func (t Task) rules() []string { return append(t.orderRules(), t.languageRule()) }
+
+func (t Task) orderRules() (rules []string) {
 	if setup := &t.Level.Setup; setup.Orders != nil {
 		source := "consumer.poll()"
 		if setup.Has("shop") {
@@ -104,12 +106,16 @@ func (t Task) rules() (rules []string) {
 					"outside itself in between.",
 				"การรันจะจบเมื่อ {0} ไม่ได้อะไรสามครั้งติดกัน โดยไม่มีงานคืบหน้าระหว่างนั้น", source))
 	}
-	return append(rules, t.Say(
+	return rules
+}
+
+func (t Task) languageRule() string {
+	return t.Say(
 		"The language is Starlark: like Python, but without import, class, try, global, is, "+
 			"f-strings or recursion. "+
 			"print() writes into a failure's history.",
 		"ภาษาที่ใช้คือ Starlark ซึ่งคล้าย Python แต่ไม่มี import, class, try, global, is, f-string และ "+
-			"recursion ส่วนข้อความจาก print() จะแสดงในลำดับเหตุการณ์ตอนโปรแกรมพัง"))
+			"recursion ส่วนข้อความจาก print() จะแสดงในลำดับเหตุการณ์ตอนโปรแกรมพัง")
 }
 
 // JSON returns the parts of the task separately.
@@ -126,7 +132,7 @@ func (t Task) JSON() jsonenc.Object {
 		"level", lv.Name,
 		"title", t.Format(lv.Title),
 		"task", t.Format(lv.Task),
-		"goal", t.Format(lv.Goal),
+		"goal", lv.WholeGoal(t.Language),
 		"maxFaults", lv.MaxFaults,
 		"faultRules", faults,
 		"calls", calls,

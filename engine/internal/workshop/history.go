@@ -17,8 +17,14 @@ const (
 	stuckRows = 30 // after the last fault of a history that makes no progress
 )
 
+// Row is an event of a history, or stands for several.
+type Row struct {
+	world.Event
+	last int // the index of the last event that it stands for
+}
+
 // shorten folds the rows of a history that repeat, and cuts off a history that makes no progress.
-func shorten(run *world.Run) []world.Event {
+func shorten(run *world.Run) []Row {
 	rows := fold(run.Events, run.Language)
 	if run.Ending != world.Stuck {
 		return rows
@@ -30,14 +36,17 @@ func shorten(run *world.Run) []world.Event {
 		}
 	}
 	text := run.Say("The program goes on until we stop it.", "โปรแกรมวนต่อไปจนเราต้องสั่งหยุด")
-	return append(rows[:min(end, len(rows))], world.Event{Kind: foldEvent, Text: text})
+	rest := Row{world.Event{Kind: foldEvent, Text: text}, len(run.Events) - 1}
+	return append(rows[:min(end, len(rows))], rest)
 }
 
-func fold(events []world.Event, l narration.Language) (rows []world.Event) {
-	for len(events) > 0 {
-		period, repeats := findRepeats(events)
-		rows = append(rows, events[:period]...)
-		events = events[period*(1+repeats):]
+func fold(events []world.Event, l narration.Language) (rows []Row) {
+	for next := 0; next < len(events); {
+		period, repeats := findRepeats(events[next:])
+		for i := next; i < next+period; i++ {
+			rows = append(rows, Row{events[i], i})
+		}
+		next += period * (1 + repeats)
 		if repeats == 0 {
 			continue
 		}
@@ -47,7 +56,8 @@ func fold(events []world.Event, l narration.Language) (rows []world.Event) {
 			text = l.Say("This repeats {0} more times.", "เป็นแบบนี้อีก {0} ครั้ง", repeats)
 		}
 		isSecondCopy := rows[len(rows)-1].IsSecondCopy
-		rows = append(rows, world.Event{Kind: foldEvent, Text: text, IsSecondCopy: isSecondCopy})
+		folded := world.Event{Kind: foldEvent, Text: text, IsSecondCopy: isSecondCopy}
+		rows = append(rows, Row{folded, next - 1})
 	}
 	return rows
 }

@@ -4,6 +4,7 @@
 //	program   compiles and runs Starlark, and explains its errors
 //	world     plays one history: the calls, the services and the faults
 //	level     has each task and its goal
+//	picture   describes what the page draws after each row of a history
 //
 // A verdict depends only on the level, the program and the language. Nothing here bounds time or
 // memory, which Starlark's built-in functions can use freely: the host must be able to end a judge.
@@ -52,26 +53,36 @@ type Report struct {
 
 	// Only if the program fails.
 	Faults  []world.Fault
-	History []world.Event
+	History []Row
 	State   []string
 }
 
 // Judge tries to break a program.
 func Judge(lv *level.Level, source []byte, o Options) *Report {
-	r := &Report{Language: o.Language, Level: lv}
-	p, mistake := program.Compile(source, lv.Setup.Scope(), o.Language)
+	p, invalid := compile(lv, source, o.Language)
+	if invalid != nil {
+		return invalid
+	}
+	s := newSearch(p, cmp.Or(o.maxHistories, MaxHistories))
+	s.run(max(o.Workers, 1))
+	return s.report()
+}
+
+// compile returns a player for a program, or the report that says why it cannot run.
+func compile(lv *level.Level, source []byte, l narration.Language) (player, *Report) {
+	p, mistake := program.Compile(source, lv.Setup.Scope(), l)
 	if mistake != nil {
+		r := &Report{Language: l, Level: lv}
 		r.explainInvalid(mistake)
-		return r
+		return player{}, r
 	}
-	s := &search{
-		level:   lv,
-		program: p,
-		workers: max(o.Workers, 1),
-		limit:   cmp.Or(o.maxHistories, MaxHistories),
-	}
-	err := s.run()
-	r.Histories = s.played
+	return player{level: lv, program: p}, nil
+}
+
+// report explains a search that has ended.
+func (s *search) report() *Report {
+	r := &Report{Language: s.program.Language, Level: s.level, Histories: s.played}
+	err := s.err
 	switch {
 	case err != nil:
 	case s.shown.severity != level.None:

@@ -24,7 +24,7 @@ func TestManualTables(t *testing.T) {
 				faults.Add(doctable.Code(string(kind)), strings.ToUpper(rule[:1])+rule[1:])
 			}
 		}
-		levels.Add(doctable.Code(lv.Name), lv.Goal[0], doctable.Code(kinds...))
+		levels.Add(doctable.Code(lv.Name), lv.WholeGoal(languages[0]), doctable.Code(kinds...))
 		all.Uses = append(all.Uses, lv.Setup.Uses...)
 	}
 	calls := doctable.Table{{"call", "what it does"}}

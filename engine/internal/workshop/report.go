@@ -74,15 +74,8 @@ func (r *Report) JSON() jsonenc.Object {
 		kinds = append(kinds, string(fault.Kind))
 	}
 	rows := jsonenc.List{}
-	for _, e := range r.History {
-		rows = append(rows, jsonenc.Object{
-			"kind", string(e.Kind),
-			"line", orNull(e.Line),
-			"call", orNull(e.Call),
-			"result", orNull(e.Result),
-			"secondCopy", e.IsSecondCopy,
-			"text", e.Text,
-		})
+	for _, row := range r.History {
+		rows = append(rows, rowJSON(row))
 	}
 	return jsonenc.Object{
 		"level", r.Level.Name,
@@ -97,6 +90,17 @@ func (r *Report) JSON() jsonenc.Object {
 		"history", rows,
 		"state", r.State,
 		"text", r.Text(),
+	}
+}
+
+func rowJSON(row Row) jsonenc.Object {
+	return jsonenc.Object{
+		"kind", string(row.Kind),
+		"line", orNull(row.Line),
+		"call", orNull(row.Call),
+		"result", orNull(row.Result),
+		"secondCopy", row.IsSecondCopy,
+		"text", row.Text,
 	}
 }
 

@@ -10,12 +10,10 @@ var commit = &Level{
 		"มีสี่ order รออยู่ใน topic โดย consumer ของคุณต้องอ่านแล้วส่งให้ครัวทำ",
 	},
 	Goal: message{
-		"Cook every order. Each crash may cause at most one repeat. " +
-			"Without a fault, nothing may be done twice, and the last commit must be the offset after " +
-			"the last record.",
-		"ทำให้ครบทุก order โดย crash หนึ่งครั้งทำให้เกิดงานซ้ำได้ไม่เกินหนึ่ง order ถ้าไม่มี fault ห้ามทำอะไรซ้ำ และ " +
-			"commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
+		"Cook every order. Each crash may cause at most one repeat.",
+		"ทำให้ครบทุก order โดย crash หนึ่งครั้งทำให้เกิดงานซ้ำได้ไม่เกินหนึ่ง order",
 	},
+	Proviso: repeatsNothing,
 	Start: `while True:
     for record in consumer.poll():
         kitchen.cook(record.order)

@@ -11,12 +11,10 @@ var deadLetter = &Level{
 		"มีสี่ order รออยู่ใน topic แต่ครัวทำ order 12 ไม่ได้ ถ้า order นี้ไปถึง dead-letter topic จะมีคนมาดูให้ทีหลัง",
 	},
 	Goal: message{
-		"Send order 12, and no other, to the topic \"orders-dlt\". Cook the others. " +
-			"Without a fault, nothing may be done twice, and the last commit must be the offset after " +
-			"the last record.",
-		"ส่งเฉพาะ order 12 เข้า topic \"orders-dlt\" และทำ order ที่เหลือให้ครบ ถ้าไม่มี fault ห้ามทำอะไรซ้ำ " +
-			"และ commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
+		`Send order 12, and no other, to the topic "orders-dlt". Cook the others.`,
+		`ส่งเฉพาะ order 12 เข้า topic "orders-dlt" และทำ order ที่เหลือให้ครบ`,
 	},
+	Proviso: repeatsNothing,
 	Start: `while True:
     for record in consumer.poll():
         if not kitchen.cook(record.order):
@@ -58,7 +56,7 @@ func checkDeadLetter(c *checker) {
 		if o != world.Order12 {
 			headline := c.Say(`Order {0} is in "orders-dlt", although it can be cooked.`,
 				`order {0} ไปอยู่ใน "orders-dlt" ทั้งที่ครัวทำได้`, o.ID)
-			c.report(Unmet, headline, "")
+			c.report(Unmet, headline, "", o)
 		}
 	}
 	c.checkSentOnce()

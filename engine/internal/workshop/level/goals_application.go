@@ -9,6 +9,19 @@ import (
 // ordersWithRepeat is a topic to which the till has sent one order twice.
 var ordersWithRepeat = []world.Order{world.Order17, world.Order12, world.Order17, world.Order14}
 
+// The provisos of the levels that have a consumer.
+var (
+	commitsAtTheEnd = message{
+		"Without a fault, the last commit must be the offset after the last record.",
+		"ถ้าไม่มี fault การ commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
+	}
+	repeatsNothing = message{
+		"Without a fault, nothing may be done twice, and the last commit must be the offset after " +
+			"the last record.",
+		"ถ้าไม่มี fault ห้ามทำอะไรซ้ำ และ commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
+	}
+)
+
 func count(orders []world.Order, order world.Order) (n int) {
 	for _, o := range orders {
 		if o == order {
@@ -47,13 +60,14 @@ func (c *checker) reportMissing(order world.Order, headline string) {
 		return r.Order == order
 	})
 	if isCooking || c.DB.Holds(order) || c.canComeAgain(order) {
-		c.reportUndone(headline)
+		c.reportUndone(headline, order)
 		return
 	}
 	c.report(Damage, headline,
 		c.Say("The committed offset, {0}, is past this order, so no restart will read it again.",
 			"committed offset คือ {0} ซึ่งเลย order นี้ไปแล้ว เริ่มโปรแกรมใหม่ก็จะไม่ได้อ่านอีก",
-			c.Kafka.Committed))
+			c.Kafka.Committed),
+		order)
 }
 
 // checkCooked requires that some orders are cooked, and without a fault only once.
@@ -65,7 +79,7 @@ func (c *checker) checkCooked(orders ...world.Order) {
 		}
 		if n > 1 && len(c.Faults) == 0 {
 			headline := c.Say("Order {0} is cooked {1}.", "ครัวทำ order {0} ไป {1}", o.ID, c.times(n))
-			c.report(Strict, headline, "")
+			c.report(Strict, headline, "", o)
 		}
 	}
 }
@@ -79,7 +93,7 @@ func (c *checker) checkSentOnce() {
 		if _, repeats := splitRepeats(topic.Sent); len(repeats) > 0 {
 			headline := c.Say(`Order {0} is sent to "{1}" {2}.`, `ส่ง order {0} เข้า "{1}" ไป {2}`,
 				repeats[0].ID, topic.Name, c.times(count(topic.Sent, repeats[0])))
-			c.report(Strict, headline, "")
+			c.report(Strict, headline, "", repeats[0])
 		}
 	}
 }

@@ -15,7 +15,7 @@ func (c *checker) checkAcks() {
 	}
 	for _, b := range world.AllBatches {
 		if !c.Network.IsAcked(b) {
-			c.reportUndone(c.Describe("The {0} has no ack.", "{0} ยังไม่ได้ ack", b))
+			c.reportUndone(c.Describe("The {0} has no ack.", "{0} ยังไม่ได้ ack", b), b)
 		}
 	}
 }
@@ -28,15 +28,15 @@ func (c *checker) reportFalseAck(ack world.StoredBatch) {
 	case len(offsets) > 0:
 		headline := c.Describe("The {0} was acked with offset {1}, but is at offset {2}.",
 			"{0} ได้ ack ว่าอยู่ที่ offset {1} แต่จริง ๆ อยู่ที่ offset {2}", ack.Batch, ack.Offset, offsets[0])
-		c.report(Unmet, headline, "")
+		c.report(Unmet, headline, "", ack.Batch)
 	case slices.Contains(c.Log.Lost, ack):
 		headline := c.Describe("The {0} was acked, but is gone from the log.",
 			"{0} ได้ ack แล้ว แต่หายไปจาก log", ack.Batch)
-		c.report(Damage, headline, noRetry)
+		c.report(Damage, headline, noRetry, ack.Batch)
 	default:
 		headline := c.Describe("The {0} was acked, but is not in the log.",
 			"{0} ได้ ack แล้ว แต่ไม่อยู่ใน log", ack.Batch)
-		c.report(Damage, headline, noRetry)
+		c.report(Damage, headline, noRetry, ack.Batch)
 	}
 }
 
@@ -46,7 +46,7 @@ func (c *checker) checkIdempotence() {
 		if offsets := c.offsetsOf(b); len(offsets) > 1 {
 			headline := c.Describe("The {0} is in the log {1}, at offsets {2}.",
 				"{0} อยู่ใน log {1} ที่ offset {2}", b, c.times(len(offsets)), offsets)
-			c.report(Damage, headline, "")
+			c.report(Damage, headline, "", b)
 		}
 	}
 	lastSequence := map[int]int{}
@@ -56,7 +56,7 @@ func (c *checker) checkIdempotence() {
 				"Producer {0}'s batches are out of order: sequence {1} is before sequence {2} in the log.",
 				"batch ของ producer {0} สลับลำดับกัน ใน log มี sequence {1} อยู่ก่อน sequence {2}",
 				b.Producer, last, b.Sequence)
-			c.report(Unmet, headline, "")
+			c.report(Unmet, headline, "", b.Batch)
 		}
 		lastSequence[b.Producer] = b.Sequence
 	}

@@ -3,6 +3,8 @@
 package level
 
 import (
+	"strings"
+
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/workshop/world"
 )
@@ -14,8 +16,10 @@ type Level struct {
 	Name  string
 	Title narration.Message
 	Task  narration.Message // the situation; a line that is indented is preformatted
-	Goal  narration.Message // everything that Check asks for
 	Start string            // the starting program, which works unless there is a fault
+
+	// Together, these say everything that Check asks for. Proviso may be empty.
+	Goal, Proviso narration.Message
 
 	// For a program that holds: the pattern, and what is different at work or in Kafka.
 	Lesson, AtWork narration.Message
@@ -24,7 +28,14 @@ type Level struct {
 	Setup     world.Setup
 	MaxFaults int
 
+	ShowsCustomers bool // in the picture's records, because the goal is about them
+
 	check func(*checker)
+}
+
+// WholeGoal returns the goal with its proviso.
+func (l *Level) WholeGoal(lang narration.Language) string {
+	return strings.TrimSpace(lang.Format(l.Goal) + " " + lang.Format(l.Proviso))
 }
 
 // Track is some levels, in the order in which to take them.
@@ -82,6 +93,9 @@ type Problem struct {
 	Severity Severity
 	Headline string
 	Detail   string // may be ""
+
+	// Subjects are what the picture marks: a world.Order or world.Batch, or a customer's name.
+	Subjects []any
 }
 
 // Check returns the first of a run's most severe problems. Its Severity is None if there is none.
@@ -98,14 +112,16 @@ type checker struct {
 	worst  Problem
 }
 
-func (c *checker) report(severity Severity, headline, detail string) {
+func (c *checker) report(severity Severity, headline, detail string, subjects ...any) {
 	if severity > c.worst.Severity {
-		c.worst = Problem{Severity: severity, Headline: headline, Detail: detail}
+		c.worst = Problem{Severity: severity, Headline: headline, Detail: detail, Subjects: subjects}
 	}
 }
 
 // reportUndone reports work that is not lost, although the program does not do it.
-func (c *checker) reportUndone(headline string) { c.report(Unmet, headline, c.whyUndone()) }
+func (c *checker) reportUndone(headline string, subject any) {
+	c.report(Unmet, headline, c.whyUndone(), subject)
+}
 
 func (c *checker) whyUndone() string {
 	if c.Ending == world.Waiting {

@@ -19,10 +19,13 @@ var outbox = &Level{
 	},
 	Goal: message{
 		"The table and the topic must end with the same orders, in the same order if repeats are " +
-			"ignored. A confirmed order must be in both. " +
-			"Each fault may cost one confirmation, and cause one repeat in the topic.",
+			"ignored. A confirmed order must be in both.",
 		"สุดท้ายตารางกับ topic ต้องมี order ชุดเดียวกัน และเรียงเหมือนกันเมื่อไม่นับตัวที่ซ้ำ ส่วน order " +
-			"ที่ยืนยันแล้วต้องอยู่ทั้งสองแห่ง และต่อ fault หนึ่งครั้ง ยอมให้ขาดการยืนยันได้หนึ่ง order และซ้ำใน topic ได้หนึ่งครั้ง",
+			"ที่ยืนยันแล้วต้องอยู่ทั้งสองแห่ง",
+	},
+	Proviso: message{
+		"Each fault may cost one confirmation, and cause one repeat in the topic.",
+		"ต่อ fault หนึ่งครั้ง ยอมให้ขาดการยืนยันได้หนึ่ง order และซ้ำใน topic ได้หนึ่งครั้ง",
 	},
 	Start: `while True:
     order = shop.receive()
@@ -108,14 +111,14 @@ func (c *checker) checkInBoth(o world.Order, isSaved, isSent bool) {
 	switch {
 	case isSaved && !isSent: // it is not lost, because the table has it
 		c.reportUndone(c.Say(`Order {0} is in the table "orders", but not in the topic "orders".`,
-			`order {0} อยู่ในตาราง "orders" แต่ไม่อยู่ใน topic "orders"`, o.ID))
+			`order {0} อยู่ในตาราง "orders" แต่ไม่อยู่ใน topic "orders"`, o.ID), o)
 	case isSent && !isSaved:
 		headline := c.Say(`Order {0} is in the topic "orders", but not in the table "orders".`,
 			`order {0} อยู่ใน topic "orders" แต่ไม่อยู่ในตาราง "orders"`, o.ID)
-		c.report(Damage, headline, "")
+		c.report(Damage, headline, "", o)
 	case !isSaved && slices.Contains(c.Shop.Confirmed, o):
 		headline := c.Say(`Order {0} is confirmed, but is in neither the table nor the topic "orders".`,
 			`order {0} ยืนยันกับลูกค้าแล้ว แต่ไม่อยู่ทั้งในตารางและใน topic "orders"`, o.ID)
-		c.report(Damage, headline, "")
+		c.report(Damage, headline, "", o)
 	}
 }

@@ -13,12 +13,10 @@ var parallel = &Level{
 			"2 เป็น marker ของ transaction ซึ่ง poll จะไม่คืนมาให้",
 	},
 	Goal: message{
-		"Cook every order, with at least two cooking at once at some point. " +
-			"Without a fault, nothing may be done twice, and the last commit must be the offset after " +
-			"the last record.",
-		"ทำให้ครบทุก order และต้องมีช่วงที่ทำพร้อมกันอย่างน้อยสอง order ถ้าไม่มี fault ห้ามทำอะไรซ้ำ และ commit " +
-			"ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
+		"Cook every order, with at least two cooking at once at some point.",
+		"ทำให้ครบทุก order และต้องมีช่วงที่ทำพร้อมกันอย่างน้อยสอง order",
 	},
+	Proviso: repeatsNothing,
 	Start: `while True:
     for record in consumer.poll():
         cooks.start(record)

@@ -12,11 +12,10 @@ var payment = &Level{
 			"เพราะแคชเชียร์ส่งซ้ำไปหนึ่งครั้ง",
 	},
 	Goal: message{
-		"Charge each order exactly once, even if the program crashes or the bank times out. " +
-			"Without a fault, the last commit must be the offset after the last record.",
-		"ตัดเงินให้ครบ order ละครั้งเดียว แม้โปรแกรมจะ crash หรือธนาคารจะ timeout และถ้าไม่มี fault เกิดขึ้น การ " +
-			"commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
+		"Charge each order exactly once, even if the program crashes or the bank times out.",
+		"ตัดเงินให้ครบ order ละครั้งเดียว แม้โปรแกรมจะ crash หรือธนาคารจะ timeout",
 	},
+	Proviso: commitsAtTheEnd,
 	Start: `while True:
     for record in consumer.poll():
         order = record.order
@@ -58,14 +57,14 @@ func checkPayment(c *checker) {
 		case n == 0 && count(c.Bank.Ignored, o) > 0:
 			c.report(Damage, notCharged,
 				c.Say("The bank took it for a repeat, because another order had the same key.",
-					"ธนาคารเข้าใจว่าเป็นรายการซ้ำ เพราะ key ตรงกับของ order อื่น"))
+					"ธนาคารเข้าใจว่าเป็นรายการซ้ำ เพราะ key ตรงกับของ order อื่น"), o)
 		case n == 0:
 			c.reportMissing(o, notCharged)
 		case n > 1:
 			c.report(Damage,
 				c.Say("Order {0} is charged {1}.", "order {0} โดนตัดเงิน {1}", o.ID, c.times(n)),
 				c.Say("The customer pays {0} baht for it instead of {1}.",
-					"ลูกค้าต้องจ่าย {0} บาท แทนที่จะเป็น {1} บาท", n*o.Price, o.Price))
+					"ลูกค้าต้องจ่าย {0} บาท แทนที่จะเป็น {1} บาท", n*o.Price, o.Price), o)
 		}
 	}
 	c.checkLastCommit()

@@ -19,13 +19,12 @@ var points = &Level{
 			"เราเรียกลูกค้าตามสีบัตร คือ gold กับ blue",
 	},
 	Goal: message{
-		"Keep each customer's total in the table \"points\", under the key order.customer. " +
-			"Count each order once, even if the program crashes or freezes. " +
-			"Without a fault, the last commit must be the offset after the last record.",
-		"เก็บแต้มรวมของลูกค้าแต่ละคนในตาราง \"points\" โดยใช้ order.customer เป็น key และนับ order ละครั้งเดียว " +
-			"แม้โปรแกรมจะ crash หรือค้าง และถ้าไม่มี fault เกิดขึ้น การ commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก " +
-			"record สุดท้าย",
+		`Keep each customer's total in the table "points", under the key order.customer. ` +
+			"Count each order once, even if the program crashes or freezes.",
+		`เก็บแต้มรวมของลูกค้าแต่ละคนในตาราง "points" โดยใช้ order.customer เป็น key ` +
+			"และนับ order ละครั้งเดียว แม้โปรแกรมจะ crash หรือค้าง",
 	},
+	Proviso: commitsAtTheEnd,
 	Start: `while True:
     for record in consumer.poll():
         order = record.order
@@ -53,8 +52,9 @@ var points = &Level{
 		Faults: []world.FaultKind{world.Crash, world.Freeze},
 		Orders: ordersWithRepeat,
 	},
-	MaxFaults: 2,
-	check:     checkPoints,
+	MaxFaults:      2,
+	ShowsCustomers: true,
+	check:          checkPoints,
 }
 
 func checkPoints(c *checker) {
@@ -82,10 +82,10 @@ func (c *checker) checkTotal(orders ...world.Order) {
 		"สุดท้ายบัตร {0} มี {1} แต้ม แทนที่จะเป็น {2}", customer, stored, want)
 	switch {
 	case !isNumber:
-		c.report(Unmet, headline, c.Say("A total must be a number.", "แต้มรวมต้องเป็นตัวเลข"))
+		c.report(Unmet, headline, c.Say("A total must be a number.", "แต้มรวมต้องเป็นตัวเลข"), customer)
 	case total < float64(want) && slices.ContainsFunc(orders, c.canComeAgain):
-		c.reportUndone(headline)
+		c.reportUndone(headline, customer)
 	default:
-		c.report(Damage, headline, "")
+		c.report(Damage, headline, "", customer)
 	}
 }

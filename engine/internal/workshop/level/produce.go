@@ -12,9 +12,10 @@ var produce = &Level{
 	},
 	Goal: message{
 		"Ack every batch, and keep it in the log at the offset that your ack gave, even if the power " +
-			"fails. A batch may be stored twice.",
-		"ตอบ ack ให้ครบทุก batch และ batch ต้องอยู่ใน log ตรง offset ที่ตอบไป แม้ไฟจะดับ ด่านนี้เก็บ batch ซ้ำได้",
+			"fails.",
+		"ตอบ ack ให้ครบทุก batch และ batch ต้องอยู่ใน log ตรง offset ที่ตอบไป แม้ไฟจะดับ",
 	},
+	Proviso: message{"A batch may be stored twice.", "ด่านนี้เก็บ batch ซ้ำได้"},
 	Start: `while True:
     batch = network.receive()
     offset = log.append(batch)
@@ -32,7 +33,7 @@ var produce = &Level{
 		"โดยค่าเริ่มต้น Kafka ตอบ ack โดยไม่ fsync เมื่อใช้ acks=all จะอาศัยสำเนาบน broker ตัวอื่น " +
 			"ซึ่งไม่น่าจะไฟดับพร้อมกัน",
 	},
-	EngineFile: "engine/partition/produce.go",
+	EngineFile: "engine/internal/server/broker/produce.go",
 	Setup: world.Setup{
 		Uses:   []string{"network", "log"},
 		Faults: []world.FaultKind{world.Crash, world.PowerCut},

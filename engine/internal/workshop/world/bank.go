@@ -11,7 +11,14 @@ type Bank struct {
 	Charged []Order
 	Ignored []Order // because the bank had seen their keys
 
-	keys []string // as text, which is how they would reach a real bank
+	keys    []string // as text, which is how they would reach a real bank
+	charges []Charge // as Charged
+}
+
+// Charge is an order that the bank has charged for.
+type Charge struct {
+	Order Order
+	Key   string // "" for none
 }
 
 func (r *Run) charge(args arguments) (starlark.Value, error) {
@@ -28,6 +35,7 @@ func (r *Run) charge(args arguments) (starlark.Value, error) {
 	}
 	result := starlark.Bool(!dropsResponse)
 	b := &r.Bank
+	charge := Charge{Order: order}
 	switch {
 	case key == starlark.None:
 		r.tell("The bank charges {0}. The call returns {1}.",
@@ -39,9 +47,11 @@ func (r *Run) charge(args arguments) (starlark.Value, error) {
 		return result, nil
 	default:
 		b.keys = append(b.keys, key.String())
+		charge.Key = key.String()
 		r.tell("The key {2} is new, so the bank charges {0}. The call returns {1}.",
 			"key {2} เป็น key ใหม่ ธนาคารจึงตัดเงิน {0} และคำสั่งคืน {1}", order, result, key)
 	}
 	b.Charged = append(b.Charged, order)
+	b.charges = append(b.charges, charge)
 	return result, nil
 }

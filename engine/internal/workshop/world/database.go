@@ -16,6 +16,8 @@ type Database struct {
 	// changed has the open transaction's copy of each table that it has written to. It is nil outside
 	// a transaction.
 	changed map[string]*starlark.Dict
+
+	written []string // the tables, in the order of their first writes
 }
 
 func (d *Database) inTransaction() bool { return d.changed != nil }
@@ -54,6 +56,9 @@ func (r *Run) write(name string, edit func(*starlark.Dict) error) error {
 	table := r.DB.Table(name).Union(starlark.NewDict(0))
 	if err := edit(table); err != nil {
 		return err
+	}
+	if !slices.Contains(r.DB.written, name) {
+		r.DB.written = append(r.DB.written, name)
 	}
 	if r.DB.inTransaction() {
 		r.DB.changed[name] = table

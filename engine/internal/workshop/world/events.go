@@ -28,6 +28,7 @@ type Event struct {
 	Call         string // such as "db.get", or ""
 	Result       string // as Starlark writes it; "" unless the call has returned
 	Text         string
+	Fault        FaultKind // of a FaultEvent
 	IsSecondCopy bool
 }
 
@@ -57,7 +58,11 @@ func (r *Run) tellAs(kind EventKind, en, th string, args ...any) {
 	if kind != NoteEvent {
 		e.Call, e.Line = r.process.call, r.process.line
 	}
+	if kind == FaultEvent {
+		e.Fault = r.Faults[r.struck-1].Kind
+	}
 	r.Events = append(r.Events, e)
+	r.takeSnapshot()
 }
 
 // remark is tellAs for the first maxRemarks times.
@@ -72,8 +77,7 @@ func (r *Run) remark(kind EventKind, en, th string, args ...any) {
 }
 
 func (r *Run) print(thread *starlark.Thread, text string) {
-	r.process.call = "print"
-	r.process.line = program.CurrentLine(thread)
+	r.process.begin("print", program.CurrentLine(thread))
 	r.remark(PrintEvent, "{0}", "{0}", text)
 }
 

@@ -159,6 +159,9 @@ func (r *Run) strikes(kind FaultKind, variant int) bool {
 	here := Fault{Kind: kind, Call: r.Calls, Variant: variant}
 	if r.struck == len(r.Faults) {
 		r.Next = append(r.Next, here)
+		if r.isNarrated {
+			r.NextCalls = append(r.NextCalls, r.process.call)
+		}
 		return false
 	}
 	if r.Faults[r.struck] != here {
@@ -178,10 +181,12 @@ func (r *Run) offerProcessFaults() error {
 	}
 	switch {
 	case r.strikes(Crash, 0):
+		r.process.haltedBy = Crash
 		r.tellAs(FaultEvent, "The program crashes before this call, and starts again with no variables.",
 			"โปรแกรม crash ก่อนคำสั่งนี้ แล้วเริ่มใหม่โดยไม่เหลือตัวแปรเดิม")
 		r.tellPageCache()
 	case r.strikes(PowerCut, 0):
+		r.process.haltedBy = PowerCut
 		r.tellAs(FaultEvent,
 			"The power fails before this call. The program starts again with no variables.",
 			"ไฟดับก่อนคำสั่งนี้ แล้วโปรแกรมเริ่มใหม่โดยไม่เหลือตัวแปรเดิม")
@@ -195,6 +200,7 @@ func (r *Run) offerProcessFaults() error {
 
 func (r *Run) offerLastPowerCut() {
 	if r.strikes(PowerCut, afterEnd) {
+		r.process.haltedBy = PowerCut
 		r.tellAs(FaultEvent, "The power fails.", "ไฟดับ")
 		r.cutPower()
 	}
@@ -202,6 +208,8 @@ func (r *Run) offerLastPowerCut() {
 
 // freeze pauses the process while a second copy runs. It returns an error if that copy fails.
 func (r *Run) freeze() error {
+	r.process.haltedBy = Freeze
+	r.frozen = r.currentCopy()
 	r.tellAs(FaultEvent, "The program freezes before this call, so a second copy takes the partition.",
 		"โปรแกรมค้างก่อนคำสั่งนี้ โปรแกรมตัวที่สองจึงรับ partition ไป")
 	thaw := r.Kafka.freezeConsumer()
@@ -210,6 +218,7 @@ func (r *Run) freeze() error {
 		return r.stop(ending)
 	}
 	thaw()
+	r.process.haltedBy = ""
 	r.Calls++ // so that a later fault cannot be taken for one at the second copy's last call
 	r.note("The second copy leaves. The first wakes up, unaware of what has happened.",
 		"ตัวที่สองออกจาก group แล้วตัวแรกตื่นขึ้นมาทำต่อ โดยไม่รู้ว่าเกิดอะไรขึ้น")

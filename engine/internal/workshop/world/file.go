@@ -19,7 +19,11 @@ type File struct {
 	Batches []Extent
 	Size    int // at the end of the run
 
-	handle vfs.File
+	Written []byte // before the fault
+
+	found    []byte // after the fault
+	handle   vfs.File
+	lastRead *starlark.List // what file.read has returned
 }
 
 // Extent is the bytes to which a batch was written.
@@ -39,8 +43,12 @@ func (r *Run) createFile() {
 		f.Batches = append(f.Batches, Extent{Pos: pos, End: len(written)})
 	}
 
+	f.Written, f.found = written, written
+	r.takeSnapshot()
+
 	// Zeros that replace zeros do no harm, so only the bytes can say which batches are damaged.
 	found := r.offerDamage(slices.Clone(written))
+	f.found = found
 	for i, b := range f.Batches {
 		isIntact := b.End <= len(found) && bytes.Equal(found[b.Pos:b.End], written[b.Pos:b.End])
 		f.Batches[i].IsDamaged = !isIntact
@@ -111,7 +119,8 @@ func (r *Run) readFile(arguments) (starlark.Value, error) {
 		numbers[i] = starlark.MakeInt(int(b))
 	}
 	r.tell("Returns {0:byte}.", "ได้ {0} byte", len(data))
-	return starlark.NewList(numbers), nil
+	r.File.lastRead = starlark.NewList(numbers)
+	return r.File.lastRead, nil
 }
 
 func (r *Run) truncateFile(args arguments) (starlark.Value, error) {
@@ -137,6 +146,9 @@ func (r *Run) readUint32(args arguments) (starlark.Value, error) {
 		return nil, err
 	}
 	n := binary.BigEndian.Uint32(data)
+	if list == r.File.lastRead { // in a slice of it, a position is not the file's
+		r.process.readPos = int(at) + 1
+	}
 	r.remark(CallEvent, "Reads {0} at position {1}.", "อ่านได้ {0} ที่ตำแหน่ง {1}", n, at)
 	return starlark.MakeInt64(int64(n)), nil
 }

@@ -70,8 +70,8 @@ func (r *Run) offerOvertake() int {
 }
 
 func (r *Run) dropUnfinishedWork() {
-	if len(r.Kitchen.Cooking) > 0 {
-		r.note("The cooks drop {0}.", "พ่อครัวทิ้ง {0} ที่ยังทำไม่เสร็จ", List[Record](r.Kitchen.Cooking))
+	if dropped := r.Kitchen.Cooking; len(dropped) > 0 {
 		r.Kitchen.Cooking = nil
+		r.note("The cooks drop {0}.", "พ่อครัวทิ้ง {0} ที่ยังทำไม่เสร็จ", List[Record](dropped))
 	}
 }

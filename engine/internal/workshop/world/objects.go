@@ -77,7 +77,7 @@ func (r *Run) newObjects() starlark.StringDict {
 // invoke makes a call, unless a wrong argument, a limit or a fault comes first.
 func (r *Run) invoke(c *Call, line int, positional starlark.Tuple,
 	named []starlark.Tuple) (starlark.Value, error) {
-	r.process.call, r.process.line = c.Name, line
+	r.process.begin(c.Name, line)
 	args, err := r.bind(c, positional, named)
 	if err != nil {
 		return nil, err
@@ -95,8 +95,11 @@ func (r *Run) invoke(c *Call, line int, positional starlark.Tuple,
 	}
 	told := len(r.Events)
 	result, err := c.do(r, args)
-	if err == nil && len(r.Events) > told {
-		r.Events[len(r.Events)-1].Result = program.Printable(result.String())
+	if len(r.Events) > told {
+		if err == nil {
+			r.Events[len(r.Events)-1].Result = program.Printable(result.String())
+		}
+		r.takeSnapshot() // a call may change a service after it has told what it does
 	}
 	return result, err
 }

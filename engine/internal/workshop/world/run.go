@@ -53,6 +53,9 @@ type Run struct {
 	Faults []Fault
 	Next   []Fault // each fault that could have struck after the last of Faults
 
+	// NextCalls names the call at which each of Next would strike. It is set only by Replay.
+	NextCalls []string
+
 	Ending Ending
 	Stop   *program.Error // where a Failed or Stuck program has stopped
 	Calls  int
@@ -83,17 +86,24 @@ type Run struct {
 
 	isNarrated bool
 	remarks    int
+	snapshots  map[int]*Snapshot // has a key for each event that is to get one
+	frozen     Copy              // the first copy, while a second one runs
 }
 
 // process is the program from one start until it stops.
 type process struct {
 	isSecondCopy bool
 	ending       Ending
+	haltedBy     FaultKind // that has killed or frozen it, or ""
 
 	// The call that it is making.
-	call string
-	line int
+	call    string
+	line    int
+	readPos int // one more than the position in the file at which that call has read a number
 }
+
+// begin notes the call that the process makes next.
+func (p *process) begin(call string, line int) { p.call, p.line, p.readPos = call, line, 0 }
 
 // errStopped unwinds a process whose ending has been set.
 var errStopped = &program.Error{}
@@ -121,6 +131,7 @@ func (r *Run) play() (err error) {
 	r.process = &process{}
 	r.objects = r.newObjects()
 	r.startServices()
+	r.takeSnapshot()
 	r.Ending = r.runUntilEnd(false)
 	if r.HasEndedNormally() {
 		r.offerLastPowerCut()
@@ -186,7 +197,7 @@ func (r *Run) runProcess(p *process) {
 	stop := r.program.Run(thread, r.objects)
 	r.steps += thread.Steps - stepsBefore
 
-	p.call, p.line = "", 0
+	p.begin("", 0)
 	switch {
 	case stop == nil:
 		p.ending = Finished

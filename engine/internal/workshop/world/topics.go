@@ -111,9 +111,14 @@ func (k *Kafka) readBack() {
 	}
 	k.Committed = k.committed()
 	k.LogEnd = k.cluster.Leader().Latest(false)
+	k.Topics = k.readTopics()
+}
+
+func (k *Kafka) readTopics() (topics []Topic) {
 	for _, p := range k.cluster.Metadata().Partitions() {
-		k.Topics = append(k.Topics, k.readTopic(p))
+		topics = append(topics, k.readTopic(p))
 	}
+	return topics
 }
 
 func (k *Kafka) readTopic(p *meta.Partition) Topic {

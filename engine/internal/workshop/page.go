@@ -1,0 +1,146 @@
+package workshop
+
+import (
+	"errors"
+	"slices"
+
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/workshop/level"
+)
+
+// A task is short, so that the page sees progress, and can tell a slow machine from a program that
+// hangs. A worker gets several in a round, so that few wait at its end.
+const (
+	historiesPerTask = 8
+	tasksPerWorker   = 4
+)
+
+// PageSearch is a search that the page drives in rounds. The page has each round's tasks played by
+// PlayTask on any of its workers, and brings their results back.
+type PageSearch struct {
+	search *search
+	round  []history
+	like   []placedFault
+}
+
+// Start begins a search, and answers as Continue does.
+//
+// like is the "placement" of an earlier failure. A program that holds is shown with those faults.
+func (p *PageSearch) Start(lv *level.Level, source []byte, l narration.Language,
+	like string) (jsonenc.Object, error) {
+	*p = PageSearch{}
+	placement, err := decodePlacement(like)
+	if err != nil {
+		return nil, err
+	}
+	player, invalid := compile(lv, source, l)
+	if invalid != nil {
+		return jsonenc.Object{"report", invalid.JSON()}, nil
+	}
+	*p = PageSearch{search: newSearch(player, MaxHistories), like: placement}
+	return p.nextRound(1)
+}
+
+// Continue takes the results of the last round's tasks, joined by line breaks. It returns the next
+// round's "tasks" and the "progress", or else the "report" with the histories to show.
+func (p *PageSearch) Continue(results string, workers int) (jsonenc.Object, error) {
+	if len(p.round) == 0 {
+		return nil, errors.New("no search is waiting for results")
+	}
+	outcomes, err := decodeResults(results, p.round)
+	if err != nil {
+		return nil, err
+	}
+	p.search.record(outcomes)
+	return p.nextRound(max(workers, 1))
+}
+
+func (p *PageSearch) nextRound(workers int) (jsonenc.Object, error) {
+	s := p.search
+	if s.hasEnded() {
+		p.round = nil
+		return s.pageReport(p.like)
+	}
+	p.round = s.upcoming(workers * tasksPerWorker * historiesPerTask)
+	var tasks []string
+	for histories := range slices.Chunk(p.round, historiesPerTask) {
+		tasks = append(tasks, encodeTask(histories))
+	}
+	progress := jsonenc.Object{"faults", len(p.round[0]), "done", s.done, "total", len(s.current)}
+	return jsonenc.Object{"tasks", tasks, "progress", progress}, nil
+}
+
+// PlayTask returns the "result" of one task.
+func PlayTask(lv *level.Level, source []byte, l narration.Language,
+	task string) (jsonenc.Object, error) {
+	p, invalid := compile(lv, source, l)
+	if invalid != nil {
+		return nil, errors.New(invalid.Headline)
+	}
+	result, err := p.playTask(task)
+	return jsonenc.Object{"result", result}, err
+}
+
+// pageReport returns the command's JSON as "report". A failure adds its history as "run". A program
+// that holds adds its history without a fault as "run", and one with faults as "survival".
+func (s *search) pageReport(like []placedFault) (jsonenc.Object, error) {
+	report := s.report()
+	answer := jsonenc.Object{"report", report.JSON()}
+	if report.Verdict != Holds && report.Verdict != Fails {
+		return answer, nil
+	}
+	run, err := s.pictured(report.Faults)
+	answer = append(answer, "run", run)
+	if err != nil || report.Verdict == Fails {
+		return answer, err
+	}
+	faults, err := s.historyLike(like)
+	if err != nil || len(faults) == 0 {
+		return answer, err
+	}
+	survival, err := s.pictured(faults)
+	return append(answer, "survival", survival), err
+}
+
+// PageCatalogue returns all that the levels' pages show before an engine has loaded.
+func PageCatalogue(l narration.Language) (jsonenc.Object, error) {
+	var tracks jsonenc.List
+	for _, track := range level.Tracks {
+		var levels jsonenc.List
+		for _, lv := range track.Levels {
+			described, err := describe(lv, l)
+			if err != nil {
+				return nil, err
+			}
+			levels = append(levels, described)
+		}
+		tracks = append(tracks,
+			jsonenc.Object{"name", track.Name, "title", l.Format(track.Title), "levels", levels})
+	}
+	return jsonenc.Object{"tracks", tracks}, nil
+}
+
+// describe adds the debrief and the starting program's runs to a level's task.
+func describe(lv *level.Level, l narration.Language) (jsonenc.Object, error) {
+	p, invalid := compile(lv, []byte(lv.Start), l)
+	if invalid != nil {
+		return nil, errors.New(invalid.Headline)
+	}
+	s := newSearch(p, MaxHistories)
+	s.run(1)
+	verdict, verdictErr := s.pageReport(nil)
+	opening, openingErr := p.pictured(nil)
+	task := Task{Language: l, Level: lv}
+	return jsonenc.Object{
+		"task", task.JSON(),
+		"orderRules", task.orderRules(),
+		"languageRule", task.languageRule(),
+		"goal", l.Format(lv.Goal),
+		"proviso", l.Format(lv.Proviso),
+		"lesson", l.Format(lv.Lesson),
+		"atWork", l.Format(lv.AtWork),
+		"opening", opening,
+		"verdict", verdict,
+	}, errors.Join(verdictErr, openingErr)
+}

@@ -1,0 +1,138 @@
+package picture
+
+import (
+	"slices"
+	"strconv"
+
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/workshop/world"
+)
+
+// This file has the cards of the levels in which the program is an application.
+
+// customerTints gives each card the stage's tint of that colour.
+var customerTints = map[string]int{"gold": 0, "blue": 1, "green": 2}
+
+func orderCell(o world.Order) cell {
+	return cell{subject: o, value: "#" + strconv.Itoa(o.ID), tint: customerTints[o.Customer]}
+}
+
+func orderCells(orders []world.Order) (cells []cell) {
+	for _, o := range orders {
+		cells = append(cells, orderCell(o))
+	}
+	return cells
+}
+
+func (p Painter) recordCell(r world.Record) cell {
+	c := orderCell(r.Order)
+	c.caption = strconv.FormatInt(r.Offset, 10)
+	if p.ShowsCustomers {
+		c.above = p.Say("{0} {1}", "{0} {1}", r.Order.Customer, r.Order.Price)
+	}
+	return c
+}
+
+func (p Painter) brokerCard(s *world.Snapshot) jsonenc.Object {
+	var rows []row
+	for _, topic := range s.Topics {
+		r := p.topicRow(topic)
+		if topic.Name == world.OrdersTopic && p.Setup.Has("consumer") {
+			r.flag = p.Say("no commit yet", "ยังไม่มี commit")
+			if s.Committed >= 0 {
+				r.flag = p.Say("committed {0}", "committed {0}", s.Committed)
+				r.flagAt = int(min(s.Committed, maxCells))
+			}
+		}
+		rows = append(rows, r)
+	}
+	place := after
+	if p.Setup.Has("consumer") {
+		place = before
+	}
+	return p.card("broker", place, "Kafka", rows...)
+}
+
+// topicRow has a cell for each offset. Only a transaction's marker leaves a gap between records.
+func (p Painter) topicRow(topic world.Topic) row {
+	var cells []cell
+	for _, record := range topic.Records {
+		for int64(len(cells)) < record.Offset {
+			cells = append(cells, cell{caption: strconv.Itoa(len(cells)), value: "marker", isMarker: true})
+		}
+		cells = append(cells, p.recordCell(record))
+	}
+	// A repeat among the level's own records is no fault of the program.
+	markRepeats(cells[len(cells)-len(topic.Sent):], p.Say("again", "ซ้ำ"))
+	return row{label: "topic " + topic.Name, cells: cells}
+}
+
+func (p Painter) kitchenCard(s *world.Snapshot) jsonenc.Object {
+	cooked := row{
+		label: p.Say("cooked", "ทำเสร็จแล้ว"),
+		cells: markRepeats(orderCells(s.Cooked), p.Say("again", "ซ้ำ")),
+	}
+	if !p.Setup.Has("cooks") {
+		return p.card("kitchen", after, p.Say("kitchen", "ครัว"), cooked)
+	}
+	cooking := row{label: p.Say("cooking", "กำลังทำ")}
+	for _, record := range s.Cooking {
+		cooking.cells = append(cooking.cells, orderCell(record.Order))
+	}
+	return p.card("kitchen", after, p.Say("cooks", "พ่อครัว"), cooking, cooked)
+}
+
+func (p Painter) bankCard(s *world.Snapshot) jsonenc.Object {
+	var cells []cell
+	for _, charge := range s.Charges {
+		c := orderCell(charge.Order)
+		if charge.Key != "" {
+			c.word = "key " + charge.Key
+		}
+		cells = append(cells, c)
+	}
+	charged := row{
+		label: p.Say("charged", "ตัดเงินแล้ว"),
+		cells: markRepeats(cells, p.Say("again", "ซ้ำ")),
+	}
+	return p.card("bank", after, p.Say("bank", "ธนาคาร"), charged)
+}
+
+func (p Painter) shopCard(s *world.Snapshot) jsonenc.Object {
+	waiting := orderCells(p.Setup.Orders[len(s.Received):])
+	return p.card("shop", before, p.Say("shop", "ร้าน"),
+		row{label: p.Say("new orders", "order ใหม่"), cells: waiting},
+		row{label: p.Say("confirmed", "ยืนยันแล้ว"), cells: orderCells(s.Confirmed)})
+}
+
+func (p Painter) databaseCard(s *world.Snapshot) jsonenc.Object {
+	var tables jsonenc.List
+	for _, table := range s.Tables {
+		var entries jsonenc.List
+		for _, r := range table.Rows {
+			entries = append(entries, p.entryOf(r))
+		}
+		if table.More > 0 {
+			entries = append(entries, jsonenc.Object{"key", p.Say("{0} more", "อีก {0} แถว", table.More)})
+		}
+		tables = append(tables, jsonenc.Object{"label", table.Name, "entries", entries})
+	}
+	note := ""
+	if s.InTransaction {
+		note = p.Say("in a transaction", "อยู่ใน transaction")
+	}
+	return jsonenc.Object{"id", "database", "place", after,
+		"title", p.Say("database", "ฐานข้อมูล"), "note", note, "rows", tables}
+}
+
+func (p Painter) entryOf(r world.TableRow) jsonenc.Object {
+	isMarked := slices.ContainsFunc(p.Marked, func(subject any) bool {
+		if order, ok := subject.(world.Order); ok {
+			return r.Key == strconv.Itoa(order.ID)
+		}
+		customer, ok := subject.(string)
+		return ok && r.Key == strconv.Quote(customer)
+	})
+	return withoutEmpty(jsonenc.Object{"key", r.Key, "value", r.Value,
+		"isPending", r.IsPending, "isDeleted", r.IsDeleted, "isMarked", isMarked})
+}
