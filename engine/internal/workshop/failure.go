@@ -115,8 +115,8 @@ func (r *Report) explainStrictness(s *search) {
 			"ถ้า fault มากกว่านี้ยังพังแบบอื่นได้อีก ซึ่งจะแสดงให้ดูเมื่อแก้ข้อนี้แล้ว")
 	case !s.isCutShort:
 		r.addDetail(
-			"No history that we tried loses work. That is valid in Kafka, where records may come again, "+
-				"but this level asks for more.",
+			"No run that we tried loses work, so this design is valid in Kafka, where records may come "+
+				"again. This level asks for more.",
 			"ทุกแบบที่เราลองไม่มีงานหาย จึงถือว่าใช้กับ Kafka ได้ เพราะ Kafka ยอมให้ record มาซ้ำ แต่ด่านนี้ขอมากกว่านั้น")
 	}
 }

@@ -133,7 +133,7 @@ func (r *Report) explainInvalid(mistake *program.Error) {
 func (r *Report) explainHolds() {
 	r.Verdict = Holds
 	r.Headline = r.Say("We could not break it.", "เรายังหาทางทำให้พังไม่เจอ")
-	r.addDetail("We tried {0} histories: every placement of up to {1:fault}, with this level's data.",
+	r.addDetail("We tried {0} runs: every placement of up to {1:fault}, with this level's data.",
 		"เราลองไป {0} แบบ ครบทุกตำแหน่งของ fault ไม่เกิน {1} ครั้ง กับข้อมูลของด่านนี้",
 		r.Histories, r.Level.MaxFaults)
 	r.addDetail("More faults or other data might still break it.",

@@ -1,6 +1,7 @@
 package workshop
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -27,6 +28,7 @@ type pageRun struct {
 
 type pageRow struct {
 	Kind, Call, Text string
+	IsMarked         bool
 	Cards            []pageCard
 	Message          *struct{ IsDropped bool }
 }
@@ -121,6 +123,27 @@ func programNamed(t *testing.T, lv *level.Level, name string) string {
 	return lv.Start
 }
 
+func TestTheRowsThatDoTheDamageAreMarked(t *testing.T) {
+	for name, want := range map[string][]string{
+		"produce": {"log.append", "network.ack", "note"},
+		"dedup":   {"log.append", "log.append", "network.ack"},
+		"commit":  {"consumer.commit"},
+		"points":  {"db.add"},
+		"payment": {"bank.charge", "bank.charge"},
+	} {
+		lv := level.Find(name)
+		var marked []string
+		for _, row := range judgeInPage(t, lv, lv.Start, "", 1).Run.Rows {
+			if row.IsMarked {
+				marked = append(marked, cmp.Or(row.Call, row.Kind))
+			}
+		}
+		if !slices.Equal(marked, want) {
+			t.Errorf("%s: marked %v, want %v", name, marked, want)
+		}
+	}
+}
+
 func TestThePageGetsTheCommandsReport(t *testing.T) {
 	lv := level.Find("commit")
 	sources := []string{"x = db is None", `"a b".rsplit(None, 1 << 60)`, "exit()", "1 // 0"}
@@ -142,7 +165,7 @@ func TestThePictureFollowsTheHistory(t *testing.T) {
 		{"produce", "start", "The power fails", "log", "[seq 0 page cache]"},
 		{"produce", "start", "The log loses", "log", "[seq 0 lost]"},
 		{"produce", "start", "is gone", "producers",
-			"[seq 0 ack: 0]! [seq 0 ack: 0] [seq 2 ack: 1] [seq 3 ack: 2]"},
+			"[seq 0 acked at 0]! [seq 0 acked at 0] [seq 2 acked at 1] [seq 3 acked at 2]"},
 		{"dedup", "start", "twice", "log",
 			"[seq 0 on disk]! [seq 0 on disk] [seq 2 on disk] [seq 3 on disk] [seq 0 duplicate]!"},
 		{"recovery", "start", "changes from", "file", "..................... .......... .............x"},
@@ -154,10 +177,10 @@ func TestThePictureFollowsTheHistory(t *testing.T) {
 		{"parallel", "start", "Returns order 17", "broker",
 			"topic orders [#17] [#12] [marker] [#14] [#21] no commit yet"},
 		{"points", "start", "instead of", "database",
-			`seen 17=True 12=True 14=True points "blue"=50 "gold"=30!`},
-		{"points", outsideTransaction, "Sets the key", "database", "seen 17=True?"},
+			`table seen 17=True 12=True 14=True table points "blue"=50 "gold"=30!`},
+		{"points", outsideTransaction, "Sets the key", "database", "table seen 17=True?"},
 		{"points", outsideTransaction, "Commits the transaction", "database",
-			`seen 17=True points "gold"=30`},
+			`table seen 17=True table points "gold"=30`},
 		{"points", outsideTransaction, "Commits offset", "program", "frozen position 3 running position 3"},
 		{"payment", "start", "twice", "bank", "charged [#17]! [#17 again]! [#12] [#14]"},
 		{"outbox", "start", "crashes", "shop", "new orders [#12] [#14] confirmed"},

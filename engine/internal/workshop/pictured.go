@@ -45,6 +45,7 @@ func (p player) pictured(faults history) (jsonenc.Object, error) {
 			painter.Marked = problem.Subjects
 		}
 		list = append(list, append(rowJSON(row),
+			"isMarked", slices.Contains(problem.Subjects, row.Subject),
 			"message", picture.Message(row.Event),
 			"cards", shown.changes(painter.Cards(snapshots[row.last]))))
 	}

@@ -6,8 +6,10 @@ var commit = &Level{
 	Name:  "commit",
 	Title: message{"Commit only what is done", "commit เฉพาะงานที่เสร็จแล้ว"},
 	Task: message{
-		"Four orders are waiting in a topic. Your consumer reads them, and has the kitchen cook them.",
-		"มีสี่ order รออยู่ใน topic โดย consumer ของคุณต้องอ่านแล้วส่งให้ครัวทำ",
+		"Four orders are waiting in a topic, at offsets 0 to 3. Your consumer reads them, and has the " +
+			"kitchen cook them. A commit saves the offset from which it reads after a restart.",
+		"มีสี่ order รออยู่ใน topic ที่ offset 0 ถึง 3 โดย consumer ของคุณต้องอ่านแล้วส่งให้ครัวทำ " +
+			"การ commit คือการบันทึกว่าถ้า restart จะเริ่มอ่านที่ offset ไหน",
 	},
 	Goal: message{
 		"Cook every order. Each crash may cause at most one repeat.",

@@ -7,8 +7,8 @@ var deadLetter = &Level{
 	Title: message{"Set the bad order aside", "แยก order ที่ทำไม่ได้ออกไป"},
 	Task: message{
 		"Four orders are waiting in a topic, and order 12 cannot be cooked. " +
-			"Somebody will look at it later, if it reaches the dead-letter topic.",
-		"มีสี่ order รออยู่ใน topic แต่ครัวทำ order 12 ไม่ได้ ถ้า order นี้ไปถึง dead-letter topic จะมีคนมาดูให้ทีหลัง",
+			"Such orders belong in a dead-letter topic, where somebody will look at them later.",
+		"มีสี่ order รออยู่ใน topic แต่ครัวทำ order 12 ไม่ได้ order แบบนี้ต้องแยกไปไว้ใน dead-letter topic ให้คนมาดูทีหลัง",
 	},
 	Goal: message{
 		`Send order 12, and no other, to the topic "orders-dlt". Cook the others.`,

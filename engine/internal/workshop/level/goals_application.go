@@ -6,14 +6,14 @@ import (
 	"kaenlog/engine/internal/workshop/world"
 )
 
-// ordersWithRepeat is a topic to which the till has sent one order twice.
+// ordersWithRepeat is a topic to which the shop has sent one order twice.
 var ordersWithRepeat = []world.Order{world.Order17, world.Order12, world.Order17, world.Order14}
 
 // The provisos of the levels that have a consumer.
 var (
 	commitsAtTheEnd = message{
-		"Without a fault, the last commit must be the offset after the last record.",
-		"ถ้าไม่มี fault การ commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
+		"Without a fault, the last consumer.commit must be the offset after the last record.",
+		"ถ้าไม่มี fault consumer.commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
 	}
 	repeatsNothing = message{
 		"Without a fault, nothing may be done twice, and the last commit must be the offset after " +
@@ -63,11 +63,28 @@ func (c *checker) reportMissing(order world.Order, headline string) {
 		c.reportUndone(headline, order)
 		return
 	}
+	commit, offset := c.commitPast(order)
 	c.report(Damage, headline,
-		c.Say("The committed offset, {0}, is past this order, so no restart will read it again.",
-			"committed offset คือ {0} ซึ่งเลย order นี้ไปแล้ว เริ่มโปรแกรมใหม่ก็จะไม่ได้อ่านอีก",
-			c.Kafka.Committed),
-		order)
+		c.Say("Line {0} commits offset {1}, past this order at offset {2}, so no restart reads it again.",
+			"บรรทัด {0} commit offset {1} ซึ่งเลย order นี้ที่ offset {2} ไปแล้ว เริ่มโปรแกรมใหม่ก็จะไม่ได้อ่านอีก",
+			commit.Line, commit.Offset, offset),
+		order, commit)
+}
+
+// commitPast returns the commit since which an order cannot come again, and the order's last offset.
+func (c *checker) commitPast(order world.Order) (since world.Commit, offset int64) {
+	for _, r := range c.Kafka.Topic(world.OrdersTopic).Records {
+		if r.Order == order {
+			offset = r.Offset
+		}
+	}
+	for _, commit := range slices.Backward(c.Kafka.Commits) {
+		if commit.Offset <= offset || commit.Offset > c.Kafka.LogEnd {
+			break
+		}
+		since = commit
+	}
+	return since, offset
 }
 
 // checkCooked requires that some orders are cooked, and without a fault only once.

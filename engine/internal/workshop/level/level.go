@@ -94,7 +94,8 @@ type Problem struct {
 	Headline string
 	Detail   string // may be ""
 
-	// Subjects are what the picture marks: a world.Order or world.Batch, or a customer's name.
+	// Subjects are what the page marks in the picture and the history: a world.Order, world.Batch
+	// or world.Commit, or a customer's name.
 	Subjects []any
 }
 

@@ -18,13 +18,13 @@ var outbox = &Level{
 			"และยืนยันกับลูกค้า",
 	},
 	Goal: message{
-		"The table and the topic must end with the same orders, in the same order if repeats are " +
-			"ignored. A confirmed order must be in both.",
+		"The table and the topic must end with the same orders, including every confirmed one. " +
+			"Apart from repeats, both must list them in the same sequence.",
 		"สุดท้ายตารางกับ topic ต้องมี order ชุดเดียวกัน และเรียงเหมือนกันเมื่อไม่นับตัวที่ซ้ำ ส่วน order " +
 			"ที่ยืนยันแล้วต้องอยู่ทั้งสองแห่ง",
 	},
 	Proviso: message{
-		"Each fault may cost one confirmation, and cause one repeat in the topic.",
+		"For each fault, one order may go unconfirmed, and one may be sent twice.",
 		"ต่อ fault หนึ่งครั้ง ยอมให้ขาดการยืนยันได้หนึ่ง order และซ้ำใน topic ได้หนึ่งครั้ง",
 	},
 	Start: `while True:

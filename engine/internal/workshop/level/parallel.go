@@ -6,11 +6,11 @@ var parallel = &Level{
 	Name:  "parallel",
 	Title: message{"Cook several orders at once", "ทำหลาย order พร้อมกัน"},
 	Task: message{
-		"Several cooks work in the background, and can finish in any order. " +
+		"Several cooks work in the background, and a later order may finish first. " +
 			"The four orders are at offsets 0, 1, 3 and 4. " +
-			"Offset 2 is a transaction's marker, which no poll returns.",
+			"Offset 2 is a marker for Kafka's own use, which no poll returns.",
 		"พ่อครัวหลายคนทำงานอยู่เบื้องหลัง และอาจเสร็จไม่ตามลำดับ ทั้งสี่ order อยู่ที่ offset 0, 1, 3 และ 4 ส่วน offset " +
-			"2 เป็น marker ของ transaction ซึ่ง poll จะไม่คืนมาให้",
+			"2 เป็น marker ที่ Kafka ใช้เอง ซึ่ง poll จะไม่คืนมาให้",
 	},
 	Goal: message{
 		"Cook every order, with at least two cooking at once at some point.",

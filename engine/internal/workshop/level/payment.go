@@ -6,10 +6,10 @@ var payment = &Level{
 	Name:  "payment",
 	Title: message{"Charge each order once", "ตัดเงิน order ละครั้งเดียว"},
 	Task: message{
-		"Your consumer has the bank charge for each order. " +
-			"The topic has orders 17, 12, 17 and 14, because the till sent one twice.",
+		"Your consumer asks the bank to charge for each order. " +
+			"The topic has orders 17, 12, 17 and 14, because the shop sent one twice.",
 		"consumer ของคุณต้องให้ธนาคารตัดเงินค่า order ตอนนี้ใน topic มี order 17, 12, 17 และ 14 " +
-			"เพราะแคชเชียร์ส่งซ้ำไปหนึ่งครั้ง",
+			"เพราะร้านส่งซ้ำไปหนึ่งครั้ง",
 	},
 	Goal: message{
 		"Charge each order exactly once, even if the program crashes or the bank times out.",

@@ -12,11 +12,9 @@ var points = &Level{
 	Name:  "points",
 	Title: message{"Award the points once", "ให้แต้มครั้งเดียว"},
 	Task: message{
-		"Each baht of an order's price earns its customer a point. " +
-			"The topic has orders 17, 12, 17 and 14, because the till sent one twice. " +
-			"The customers are named after their cards, gold and blue.",
-		"ลูกค้าได้ 1 แต้มต่อยอดซื้อ 1 บาท ตอนนี้ใน topic มี order 17, 12, 17 และ 14 เพราะแคชเชียร์ส่งซ้ำไปหนึ่งครั้ง " +
-			"เราเรียกลูกค้าตามสีบัตร คือ gold กับ blue",
+		`Two customers, "gold" and "blue", earn order.price points for each order. ` +
+			"Order 17 is in the topic twice.",
+		`มีลูกค้าสองคนคือ "gold" กับ "blue" แต่ละ order ได้แต้มเท่ากับ order.price ตอนนี้ order 17 อยู่ใน topic สองครั้ง`,
 	},
 	Goal: message{
 		`Keep each customer's total in the table "points", under the key order.customer. ` +
@@ -78,8 +76,8 @@ func (c *checker) checkTotal(orders ...world.Order) {
 	if total == float64(want) {
 		return
 	}
-	headline := c.Describe("The {0} card ends with {1:point} instead of {2}.",
-		"สุดท้ายบัตร {0} มี {1} แต้ม แทนที่จะเป็น {2}", customer, stored, want)
+	headline := c.Describe(`The customer "{0}" ends with {1:point} instead of {2}.`,
+		`สุดท้ายลูกค้า "{0}" มี {1} แต้ม แทนที่จะเป็น {2}`, customer, stored, want)
 	switch {
 	case !isNumber:
 		c.report(Unmet, headline, c.Say("A total must be a number.", "แต้มรวมต้องเป็นตัวเลข"), customer)

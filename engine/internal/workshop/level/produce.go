@@ -6,9 +6,10 @@ var produce = &Level{
 	Name:  "produce",
 	Title: message{"Keep what you ack", "ack แล้วต้องไม่หาย"},
 	Task: message{
-		"You are the broker. Two producers send you four batches. " +
-			"They send in rounds, each with all the batches that have no ack yet.",
-		"คุณคือ broker มี producer สองตัวส่ง batch มาให้รวมสี่ batch โดยส่งเป็นรอบ แต่ละรอบจะส่งทุก batch ที่ยังไม่ได้ ack",
+		"You are the broker, which stores batches of records in a log. Two producers send you four " +
+			"batches. Each comes again until you ack it, which says that it is safe.",
+		"คุณคือ broker ซึ่งเก็บ batch ของ record ลง log มี producer สองตัวส่งมาให้รวมสี่ batch " +
+			"และจะส่งซ้ำจนกว่าคุณจะตอบ ack ว่าเก็บไว้แล้ว",
 	},
 	Goal: message{
 		"Ack every batch, and keep it in the log at the offset that your ack gave, even if the power " +

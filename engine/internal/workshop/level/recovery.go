@@ -7,11 +7,11 @@ var recovery = &Level{
 	Title: message{"Cut off the damaged tail", "ตัดท้าย file ที่เสียทิ้ง"},
 	Task: message{
 		"The broker starts after a power cut. Its segment file had three batches, one after the " +
-			"other. A batch's length counts the bytes after that field, and its CRC covers everything " +
-			"from byte 21 to the batch's end. Each batch has these bytes:\n" + batchLayout,
+			"other. A batch's length counts the bytes after that field, and its CRC is the checksum of " +
+			"everything from byte 21 to the batch's end. A batch has at least 61 bytes:\n" + batchLayout,
 		"broker เพิ่งเปิดขึ้นมาหลังไฟดับ เดิม segment file มีสาม batch เรียงต่อกัน ค่า length ของ batch คือจำนวน " +
-			"byte ที่ตามหลัง field นั้น ส่วน CRC ครอบคลุมตั้งแต่ byte 21 จนจบ batch แต่ละ batch เรียง " +
-			"byte ดังนี้\n" + batchLayout,
+			"byte ที่ตามหลัง field นั้น ส่วน CRC คือ checksum ของ byte 21 จนจบ batch แต่ละ batch " +
+			"ยาวอย่างน้อย 61 byte เรียงดังนี้\n" + batchLayout,
 	},
 	Goal: message{
 		"Truncate the file, so that it keeps exactly the batches before the first damaged one.",

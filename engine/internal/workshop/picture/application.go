@@ -115,7 +115,8 @@ func (p Painter) databaseCard(s *world.Snapshot) jsonenc.Object {
 		if table.More > 0 {
 			entries = append(entries, jsonenc.Object{"key", p.Say("{0} more", "อีก {0} แถว", table.More)})
 		}
-		tables = append(tables, jsonenc.Object{"label", table.Name, "entries", entries})
+		label := p.Say("table {0}", "ตาราง {0}", table.Name)
+		tables = append(tables, jsonenc.Object{"label", label, "entries", entries})
 	}
 	note := ""
 	if s.InTransaction {

@@ -26,7 +26,7 @@ func (p Painter) producersCard(s *world.Snapshot) jsonenc.Object {
 		c.word = p.Say("no ack", "รอ ack")
 		i := slices.IndexFunc(s.Acks, func(ack world.StoredBatch) bool { return ack.Batch == b })
 		if i >= 0 {
-			c.word = p.Say("ack: {0}", "ack: {0}", s.Acks[i].Offset)
+			c.word = p.Say("acked at {0}", "ack ที่ {0}", s.Acks[i].Offset)
 			c.isDone = true
 		}
 		cells = append(cells, c)

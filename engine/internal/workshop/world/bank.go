@@ -44,6 +44,7 @@ func (r *Run) charge(args arguments) (starlark.Value, error) {
 		b.Ignored = append(b.Ignored, order)
 		r.tell("The bank has seen the key {2}, so it does not charge {0}. The call returns {1}.",
 			"ธนาคารเคยเห็น key {2} แล้ว จึงไม่ตัดเงิน {0} และคำสั่งคืน {1}", order, result, key)
+		r.about(order)
 		return result, nil
 	default:
 		b.keys = append(b.keys, key.String())
@@ -51,6 +52,7 @@ func (r *Run) charge(args arguments) (starlark.Value, error) {
 		r.tell("The key {2} is new, so the bank charges {0}. The call returns {1}.",
 			"key {2} เป็น key ใหม่ ธนาคารจึงตัดเงิน {0} และคำสั่งคืน {1}", order, result, key)
 	}
+	r.about(order)
 	b.Charged = append(b.Charged, order)
 	b.charges = append(b.charges, charge)
 	return result, nil

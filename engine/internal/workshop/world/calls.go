@@ -51,9 +51,10 @@ var calls = []Call{
 		params: []param{{"batch", aBatch}},
 		do:     (*Run).appendBatch,
 		Help: message{
-			"Adds the batch to the log, in the page cache, and returns its offset. " +
-				"Each record takes one offset.",
-			"เขียน batch ต่อท้าย log ใน page cache แล้วคืน offset ของ batch นั้น แต่ละ record ใช้หนึ่ง offset",
+			"Adds the batch to the log, in the page cache (memory, not yet the disk), and returns its " +
+				"offset. Each record takes one offset.",
+			"เขียน batch ต่อท้าย log ใน page cache (ยังอยู่ใน memory ไม่ได้ลง disk) แล้วคืน offset ของ batch นั้น " +
+				"แต่ละ record ใช้หนึ่ง offset",
 		},
 	},
 	{
@@ -201,8 +202,10 @@ var calls = []Call{
 		do:     (*Run).charge,
 		Help: message{
 			"Returns True once the order is charged, or False after a timeout. " +
-				"With a key that the bank has seen before, it charges nothing and returns True.",
-			"คืน True เมื่อตัดเงินแล้ว หรือ False เมื่อ timeout ถ้าธนาคารเคยเห็น key นี้แล้ว จะไม่ตัดเงินและคืน True",
+				"The key is any value that you choose to name this charge. " +
+				"If the bank has seen it before, it charges nothing and returns True.",
+			"คืน True เมื่อตัดเงินแล้ว หรือ False เมื่อ timeout ส่วน key คือค่าที่คุณตั้งเองเพื่อระบุรายการนี้ " +
+				"ถ้าธนาคารเคยเห็น key นี้แล้ว จะไม่ตัดเงินและคืน True",
 		},
 	},
 	{

@@ -13,6 +13,12 @@ const (
 	maxPollRecords = 3
 )
 
+// Commit is a call of consumer.commit that has taken effect.
+type Commit struct {
+	Offset int64
+	Line   int
+}
+
 // member returns the running process's consumer. A new one joins the group at once, so that a
 // program can seek before its first poll.
 func (k *Kafka) member() *step.Consumer {
@@ -88,8 +94,8 @@ func (r *Run) fetch() (records []Record) {
 	position := consumer.Positions[k.orders]
 	switch {
 	case consumer.Member.Generation != generation:
-		r.note("The consumer rejoins the group, and continues at offset {0}.",
-			"consumer กลับเข้า group แล้วอ่านต่อที่ offset {0}", position)
+		r.note("The program gets its partition back, and continues at offset {0}.",
+			"โปรแกรมได้ partition คืน แล้วอ่านต่อที่ offset {0}", position)
 	case isNew && k.committed() >= 0:
 		r.note("The new consumer begins at the committed offset, {0}.",
 			"consumer ตัวใหม่เริ่มอ่านที่ committed offset คือ {0}", position)
@@ -138,6 +144,9 @@ func (r *Run) commitOffset(args arguments) (starlark.Value, error) {
 		r.tell("Commits offset {0}, where the next poll would begin.",
 			"commit offset {0} ซึ่งเป็นจุดเริ่มของ poll ครั้งถัดไป", offset)
 	}
+	commit := Commit{Offset: offset, Line: r.process.line}
+	k.Commits = append(k.Commits, commit)
+	r.about(commit)
 	if offset != before {
 		r.noteProgress()
 	}

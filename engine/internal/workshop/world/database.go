@@ -113,7 +113,14 @@ func (r *Run) dbPut(args arguments) (starlark.Value, error) {
 		return nil, err
 	}
 	r.tell(`Sets the key {1} in "{0}" to {2}.`, `ตั้งค่าของ key {1} ใน "{0}" เป็น {2}`, name, key, value)
+	r.aboutKey(key)
 	return starlark.None, nil
+}
+
+func (r *Run) aboutKey(key starlark.Value) {
+	if text, isString := starlark.AsString(key); isString {
+		r.about(text)
+	}
 }
 
 func (r *Run) dbAdd(args arguments) (starlark.Value, error) {
@@ -137,6 +144,7 @@ func (r *Run) dbAdd(args arguments) (starlark.Value, error) {
 	}
 	r.tell(`Adds {2} to {1} in "{0}", which makes {3}.`, `บวก {2} ให้ {1} ใน "{0}" รวมเป็น {3}`,
 		name, key, n, total)
+	r.aboutKey(key)
 	return starlark.None, nil
 }
 

@@ -30,6 +30,10 @@ type Event struct {
 	Text         string
 	Fault        FaultKind // of a FaultEvent
 	IsSecondCopy bool
+
+	// Subject is what the event has acted on: an Order, a Batch, a Commit, or a key of the database
+	// that is a string. It is nil for an event that only reads.
+	Subject any
 }
 
 // maxRemarks bounds the rows that MaxCalls does not: prints, and the results of helpers.
@@ -63,6 +67,13 @@ func (r *Run) tellAs(kind EventKind, en, th string, args ...any) {
 	}
 	r.Events = append(r.Events, e)
 	r.takeSnapshot()
+}
+
+// about gives the event that was just told its subject.
+func (r *Run) about(subject any) {
+	if r.isNarrated {
+		r.Events[len(r.Events)-1].Subject = subject
+	}
 }
 
 // remark is tellAs for the first maxRemarks times.

@@ -210,8 +210,9 @@ func (r *Run) offerLastPowerCut() {
 func (r *Run) freeze() error {
 	r.process.haltedBy = Freeze
 	r.frozen = r.currentCopy()
-	r.tellAs(FaultEvent, "The program freezes before this call, so a second copy takes the partition.",
-		"โปรแกรมค้างก่อนคำสั่งนี้ โปรแกรมตัวที่สองจึงรับ partition ไป")
+	r.tellAs(FaultEvent,
+		"The program freezes before this call, so Kafka gives its orders to a second copy of it.",
+		"โปรแกรมค้างก่อนคำสั่งนี้ Kafka จึงยก order ให้โปรแกรมตัวที่สองทำแทน")
 	thaw := r.Kafka.freezeConsumer()
 	ending := r.runSecondCopy()
 	if ending == Failed || ending == Stuck {

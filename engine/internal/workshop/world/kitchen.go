@@ -24,6 +24,7 @@ func (r *Run) cook(args arguments) (starlark.Value, error) {
 	default:
 		r.tell("Cooks {0}.", "ทำ {0}", order)
 	}
+	r.about(order)
 	r.Kitchen.Cooked = append(r.Kitchen.Cooked, order)
 	r.noteProgress()
 	return starlark.True, nil
@@ -53,6 +54,7 @@ func (r *Run) waitForCooks(arguments) (starlark.Value, error) {
 	k.Cooked = append(k.Cooked, done.Order)
 	r.noteProgress()
 	r.tell("Returns {0}, which is now cooked.", "ได้ {0} ซึ่งทำเสร็จแล้ว", done)
+	r.about(done.Order)
 	return done, nil
 }
 

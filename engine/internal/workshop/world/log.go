@@ -71,6 +71,7 @@ func (r *Run) appendBatch(args arguments) (starlark.Value, error) {
 	must(r.Log.segments.Append(b.encode(offset), sim.StartMs))
 	r.tell("Writes {0} to the page cache, and returns offset {1}.",
 		"เขียน {0} ลง page cache ได้ offset {1}", b, offset)
+	r.about(b)
 	return starlark.MakeInt64(offset), nil
 }
 
@@ -113,5 +114,6 @@ func (r *Run) cutPower() {
 		l.Lost = append(l.Lost, b)
 		r.note("The log loses {0}, which was only in the page cache.",
 			"{0} หายจาก log เพราะยังอยู่แค่ใน page cache", b)
+		r.about(b.Batch)
 	}
 }

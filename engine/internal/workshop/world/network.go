@@ -63,6 +63,7 @@ func (r *Run) ack(args arguments) (starlark.Value, error) {
 	}
 	r.Network.Acks = append(r.Network.Acks, StoredBatch{Batch: b, Offset: offset})
 	r.tell("Acks {0} with offset {1}.", "ตอบ ack ให้ {0} ว่าอยู่ที่ offset {1}", b, offset)
+	r.about(b)
 	return starlark.None, nil
 }
 

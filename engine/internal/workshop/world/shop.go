@@ -33,5 +33,6 @@ func (r *Run) confirm(args arguments) (starlark.Value, error) {
 		r.Shop.Confirmed = append(r.Shop.Confirmed, order)
 	}
 	r.tell("Confirms {0} to the customer.", "ยืนยัน {0} กับลูกค้า", order)
+	r.about(order)
 	return starlark.None, nil
 }

@@ -27,6 +27,7 @@ type Kafka struct {
 	Topics    []Topic
 	Committed int64 // -1 for none
 	LogEnd    int64 // of OrdersTopic
+	Commits   []Commit
 
 	cluster  *step.Cluster
 	orders   *meta.Partition
@@ -176,5 +177,6 @@ func (r *Run) send(args arguments) (starlark.Value, error) {
 		r.tell(`Times out and returns False. The topic "{1}" does not get {0}.`,
 			`timeout จึงคืน False และ {0} ไปไม่ถึง topic "{1}"`, order, name)
 	}
+	r.about(order)
 	return starlark.Bool(isAcked), nil
 }
