@@ -76,7 +76,7 @@ func (c *checker) checkTotal(orders ...world.Order) {
 	if total == float64(want) {
 		return
 	}
-	headline := c.Describe(`The customer "{0}" ends with {1:point} instead of {2}.`,
+	headline := c.Describe(`Customer "{0}" ends with {1:point} instead of {2}.`,
 		`สุดท้ายลูกค้า "{0}" มี {1} แต้ม แทนที่จะเป็น {2}`, customer, stored, want)
 	switch {
 	case !isNumber:

@@ -53,7 +53,7 @@ const batchLayout = `   0-7   base offset
    8-11  length
   12-16  leader epoch, magic
   17-20  CRC
-  21-60  attributes, timestamps, producer, count
+  21-60  the rest of the header
   61-    records`
 
 func checkRecovery(c *checker) {
