@@ -26,6 +26,8 @@ import { ProgressReporter } from "./progress.js";
  *   where it cannot be fetched; not called again after it succeeds
  * @property {number} [steps] maximum file system operations per call on the current thread, where a
  *   call cannot be interrupted; 0 (the default) for no limit
+ * @property {number} [maxMemory] in bytes; a call that grows the module's memory beyond it fails
+ *   with code "budget". 0 (the default) for no limit
  * @property {number} [timeoutMs] default call timeout
  * @property {number} [stallMs] loading fails after this long without data; 0 for no limit
  */
@@ -38,7 +40,7 @@ import { ProgressReporter } from "./progress.js";
 export class Engine {
   /** @param {EngineOptions} options */
   constructor({
-    program, getModule, steps = 0, timeoutMs = 0, stallMs = STALL_MS, ...sources
+    program, getModule, steps = 0, maxMemory = 0, timeoutMs = 0, stallMs = STALL_MS, ...sources
   }) {
     /** @private @type {WorkerOptions} */
     this.workerOptions = { ...sources, skip: new Map(), stallMs };
@@ -48,6 +50,8 @@ export class Engine {
     this.getModule = getModule;
     /** @private */
     this.steps = steps;
+    /** @private */
+    this.maxMemory = maxMemory;
     /** @private */
     this.timeoutMs = timeoutMs;
     /** @private @type {Session | null} */
@@ -119,10 +123,17 @@ export class Engine {
    */
   fork() {
     if (!this.rung || this.rung === "main" || !this.program.module) return null;
-    const createHost = () => {
-      throw klogError("worker-failed", "cannot start another worker");
-    };
-    const engine = new Engine({ ...this.workerOptions, createHost, program: { ...this.program } });
+    return this.inOwnWorker(this.maxMemory);
+  }
+
+  /**
+   * Returns another engine for the same module, which runs in a worker or else fails.
+   * @param {number} maxMemory as in EngineSettings
+   */
+  inOwnWorker(maxMemory) {
+    const { workerOptions, program, getModule } = this;
+    const engine = new Engine({ ...workerOptions, createHost: null, program: { ...program },
+      maxMemory, ...getModule && { getModule } });
     engine.workerOptions.skip = new Map(this.workerOptions.skip);
     return engine;
   }
@@ -215,7 +226,7 @@ export class Engine {
    * @param {AbortSignal} signal
    */
   async open(link, reporter, signal) {
-    const { program, getModule, workerOptions: { stallMs } } = this;
+    const { program, getModule, maxMemory, workerOptions: { stallMs } } = this;
     if (getModule) {
       program.module ??= await Promise.race([getModule(signal), rejectOnAbort(signal)]);
     } else if (link.rung !== "url") {
@@ -225,7 +236,7 @@ export class Engine {
     }
     const steps = link.rung === "main" ? this.steps : 0;
     // The host has its own stall timeout with a better error; this one catches a dead host.
-    const message = await sendRequest(link, { type: "open", program, stallMs, steps }, {
+    const message = await sendRequest(link, { type: "open", program, stallMs, steps, maxMemory }, {
       signal, reporter, limitMs: 2 * stallMs,
       isReply(message) {
         if (message.type === "program") program.module ??= message.module;

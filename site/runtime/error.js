@@ -66,3 +66,11 @@ export function serializeError(thrown, code = "failed") {
 export function deserializeError(plain) {
   return klogError(plain.code, plain.message, plain.detail, plain.field);
 }
+
+/**
+ * Returns the most telling of the reasons why no worker has started. A forbidden blob is not the
+ * cause if the worker's own file failed first.
+ * @param {SerializedError[]} reasons
+ */
+export const mainReason = (reasons) =>
+  reasons.find(({ code }) => code !== "worker-forbidden") ?? reasons[0];

@@ -23,19 +23,26 @@ import { createGoGlobal } from "./go-global.js";
  */
 
 /**
+ * 0 stands for no limit.
+ * @typedef {object} Limits
+ * @property {number} [steps] file system operations per call
+ * @property {number} [maxMemory] bytes of the instance's memory
+ */
+
+/**
  * Creates a runtime for a compiled module without starting it.
  * @param {WebAssembly.Module} module
  * @param {MakeGo} makeGo
- * @param {number} [steps] maximum file system operations per call; 0 for no limit
+ * @param {Limits} [limits]
  * @returns {Runtime}
  */
-export function createGoRuntime(module, makeGo, steps = 0) {
+export function createGoRuntime(module, makeGo, limits = {}) {
   /** @type {Instance | null} */
   let running = null;
 
   /** @returns {Promise<Instance>} */
   async function ensureRunning() {
-    if (!running?.alive) running = await launch(module, makeGo, steps);
+    if (!running?.alive) running = await launch(module, makeGo, limits);
     return running;
   }
 
@@ -70,10 +77,10 @@ export function createGoRuntime(module, makeGo, steps = 0) {
  * Errors: KlogError "ended" if it exits first.
  * @param {WebAssembly.Module} module
  * @param {MakeGo} makeGo
- * @param {number} steps
+ * @param {Limits} limits
  * @returns {Promise<Instance>}
  */
-async function launch(module, makeGo, steps) {
+async function launch(module, makeGo, { steps = 0, maxMemory = 0 }) {
   /** @type {(error: unknown) => void} */
   let rejectEnded = () => {};
   /** @type {Promise<never>} */
@@ -103,10 +110,33 @@ async function launch(module, makeGo, steps) {
   const Go = makeGo(globals);
   const go = new Go();
   go.exit = () => {}; // go.run also reports the exit, after Go's stack has unwound
+  if (maxMemory > 0) limitMemory(go.importObject, () => wasmInstance, maxMemory, instance.end);
   const wasmInstance = await WebAssembly.instantiate(module, go.importObject);
   go.run(wasmInstance).then(() => instance.end(null), instance.end);
   await Promise.race([ready, ended]);
   return instance;
+}
+
+/**
+ * Ends an instance whose memory grows too large. Go calls this import after it has grown its
+ * memory and before it touches the new pages, so even one huge allocation costs nothing.
+ * @param {WebAssembly.Imports} imports
+ * @param {() => WebAssembly.Instance} getInstance
+ * @param {number} maxBytes
+ * @param {(error: unknown) => void} end a promise's executor may swallow what is thrown
+ */
+function limitMemory({ gojs = {} }, getInstance, maxBytes, end) {
+  const name = "runtime.resetMemoryDataView";
+  const resetView = /** @type {(sp: number) => void} */ (gojs[name]);
+  gojs[name] = (/** @type {number} */ sp) => {
+    const { buffer } = /** @type {WebAssembly.Memory} */ (getInstance().exports.mem);
+    if (buffer.byteLength > maxBytes) {
+      const error = klogError("budget", "memory limit exceeded");
+      end(error);
+      throw error;
+    }
+    resetView(sp);
+  };
 }
 
 /**

@@ -6,7 +6,7 @@ import { createGoRuntime } from "./go-runtime.js";
 
 /** @import { FromHost, MakeGo, ToHost } from "./internal.js" */
 /** @import { loadModule } from "./loader.js" */
-/** @import { Runtime } from "./go-runtime.js" */
+/** @import { Limits, Runtime } from "./go-runtime.js" */
 
 /** @typedef {(message: FromHost, transfer?: Transferable[]) => void} Post */
 /** @typedef {{ receive: (message: ToHost) => void, close: () => void }} Host */
@@ -25,13 +25,13 @@ const WAKE_MS = 100;
  * @returns {Host}
  */
 export function createHost(post, makeGo, load) {
-  return createHostFor(post, (module, steps) => createGoRuntime(module, makeGo, steps), load);
+  return createHostFor(post, (module, limits) => createGoRuntime(module, makeGo, limits), load);
 }
 
 /**
  * Creates a host for any runtime.
  * @param {Post} post
- * @param {(module: WebAssembly.Module, steps: number) => Runtime} createRuntime
+ * @param {(module: WebAssembly.Module, limits: Limits) => Runtime} createRuntime
  * @param {typeof loadModule} [load] see createHost
  * @returns {Host}
  */
@@ -41,7 +41,7 @@ export function createHostFor(post, createRuntime, load) {
   const closing = new AbortController();
 
   /** @param {Extract<ToHost, { type: "open" }>} message */
-  async function open({ program, stallMs, steps }) {
+  async function open({ program, stallMs, steps, maxMemory = 0 }) {
     try {
       const module = program.module ?? await load?.(program, {
         stallMs,
@@ -49,7 +49,7 @@ export function createHostFor(post, createRuntime, load) {
         onProgress: ({ loaded, total }) => post({ type: "progress", loaded, total }),
       });
       if (!module) throw klogError("ended", "the engine received no wasm module");
-      runtime = createRuntime(module, steps);
+      runtime = createRuntime(module, { steps, maxMemory });
       const version = await runtime.start();
       if (!program.module) shareModule(module);
       post({ type: "open", version });

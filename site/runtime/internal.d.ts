@@ -72,7 +72,7 @@ export type Monitor = (progress: ScriptProgress) => void;
 
 // A page may host an older copy of the worker script, so the messages keep their released names.
 export type ToHost =
-  | { type: "open"; program: WasmSource; stallMs: number; steps: number }
+  | { type: "open"; program: WasmSource; stallMs: number; steps: number; maxMemory?: number }
   | { type: "call"; id: number; method: Method; args: unknown[] };
 
 export type FromHost =
@@ -88,8 +88,9 @@ export type FromHost =
 /** The exports of the lessons' wasm module. */
 export type LessonMethod = "demo" | "run" | "play" | "playground" | "files" | "inspect"
   | "experiment" | "check" | "playLine";
-/** An export of the lessons' module, the audit, the HTTP API or the inspector. */
-export type Method = LessonMethod | "audit" | "fetch" | "report" | "batches" | "batch" | "sample";
+/** An export of the lessons' module, the audit's, the HTTP API or the inspector. */
+export type Method = LessonMethod | "audit" | "workshop" | "fetch" | "report" | "batches" | "batch"
+  | "sample";
 
 /** The result of an exported Go function. */
 export interface RawAnswer {

@@ -2,7 +2,7 @@
 // blob, the current thread. Each worker must send an "up" message, because some browsers report a
 // blocked worker late or never.
 
-import { klogError, serializeError, formatError } from "./error.js";
+import { deserializeError, klogError, mainReason, serializeError, formatError } from "./error.js";
 import { watchLivenessLock } from "./worker-liveness.js";
 import { VIOLATION_DELAY_MS, workerBlockReason, missingSource, rememberPolicy } from "./csp.js";
 import { BLOCKED_POLICY_DETAIL, scriptURL, isPolicyBlocked } from "./trusted-types.js";
@@ -23,7 +23,8 @@ const STARTUP_TIMEOUT_MS = 20_000;
  * @property {string} [source] the worker's source for a blob, if it is bundled
  * @property {(url: string, stallMs: number, signal?: AbortSignal) => Promise<Script>} [fetchScript]
  *   fetches workerURL, to explain a failure or to replace a missing `source`
- * @property {(post: Post) => Host} createHost creates a host on the current thread
+ * @property {((post: Post) => Host) | null} createHost creates a host on the current thread; null
+ *   if the engine must not run there
  * @property {Map<Rung, SerializedError | null>} skip strategies to skip, each with its reason
  *   (null if an equivalent one works); startWorker adds to it
  * @property {number} stallMs loading fails after this long without data; 0 for no limit
@@ -36,7 +37,7 @@ const STARTUP_TIMEOUT_MS = 20_000;
  * connects; whether the module runs there shows when it is opened.
  *
  * Errors: the signal's reason; without a bundled source, KlogError "stalled" if the worker script
- * stalls, since the wasm module would stall too.
+ * stalls, since the wasm module would stall too; without createHost, why no worker has started.
  * @param {WorkerOptions} options
  * @param {AbortSignal} [signal]
  * @returns {Promise<Link>}
@@ -60,7 +61,9 @@ export async function startWorker(options, signal) {
       if (reason.detail.part === "worker") break; // the blob would need the same script
     }
   }
-  return mainThreadLink(options.createHost, reasons);
+  if (options.createHost) return mainThreadLink(options.createHost, reasons);
+  const reason = mainReason(reasons);
+  throw reason ? deserializeError(reason) : klogError("worker-failed", "there are no workers here");
 }
 
 /**
@@ -261,7 +264,7 @@ function transferList(message) {
 
 /**
  * Creates a link to a host on the current thread.
- * @param {WorkerOptions["createHost"]} createHost
+ * @param {(post: Post) => Host} createHost
  * @param {SerializedError[]} reasons
  * @returns {Link}
  */

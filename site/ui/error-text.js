@@ -1,6 +1,6 @@
 // Explains the engine's errors to the reader.
 
-import { serializeError } from "../runtime/error.js";
+import { mainReason, serializeError } from "../runtime/error.js";
 import { withReload } from "./reload.js";
 
 /** @import { SerializedError } from "../runtime/internal.js" */
@@ -60,9 +60,7 @@ function formatMessage(t, error) {
  */
 export function mainThreadNotice(t, engine) {
   if (engine?.rung !== "main") return "";
-  // A forbidden blob is not the cause if the worker's own file failed first.
-  const reason = engine.reasons.find(({ code }) => code !== "worker-forbidden")
-    ?? engine.reasons[0];
+  const reason = mainReason(engine.reasons);
   if (!reason) return "";
   return withReload(t, reason, t("error.main-thread", { reason: formatMessage(t, reason) }));
 }

@@ -1,8 +1,9 @@
 // The state of an audit: the reader's text and changes, and the engine's report on them. It is kept
 // in memory only.
 
+import { WorkerPool } from "../../runtime/worker-pool.js";
 import { Controller } from "../../ui/controller.js";
-import { WorkerPool, callAudit } from "./pool.js";
+import { callAudit, playAuditTask } from "./call.js";
 
 /** @import { Session } from "../../embed/session.js" */
 /** @import { Engine } from "../../runtime/engine.js" */
@@ -163,7 +164,7 @@ export class Audit {
       if (!hasMore) return;
       played = NOTHING_PLAYED;
       if ("tasks" in answer && answer.tasks.length > 0) {
-        const results = await pool.play(answer.tasks, isCurrent);
+        const results = await pool.play(answer.tasks, playAuditTask, isCurrent);
         if (results) played = { round: answer.round, results: results.join("\n") };
       }
     }

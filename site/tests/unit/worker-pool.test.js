@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 
-import { WorkerPool } from "../../js/audit/pool.js";
+import { playAuditTask as play } from "../../js/audit/call.js";
+import { WorkerPool } from "../../runtime/worker-pool.js";
 
 const TASKS = [..."abcdefgh"];
 const RESULTS = [..."ABCDEFGH"];
@@ -22,16 +23,16 @@ const fakeEngine = (overrides = {}) => ({
     this.forks.push({ ...fakeEngine(), ...overrides });
     return this.forks.at(-1);
   },
-  async call(_method, [, { play }]) {
-    this.played.push(play);
-    if (play === "a") await setImmediate(); // the first task ends last
-    return { json: JSON.stringify({ result: play.toUpperCase() }) };
+  async call(_method, [, { play: task }]) {
+    this.played.push(task);
+    if (task === "a") await setImmediate(); // the first task ends last
+    return { json: JSON.stringify({ result: task.toUpperCase() }) };
   },
 });
 
 test("four workers at most share the tasks, and the results keep their order", async () => {
   const engine = fakeEngine();
-  assert.deepEqual(await new WorkerPool(engine, 16).play(TASKS, always), RESULTS);
+  assert.deepEqual(await new WorkerPool(engine, 16).play(TASKS, play, always), RESULTS);
   assert.deepEqual([engine, ...engine.forks].map(({ played }) => played[0]), [..."abcd"]);
 });
 
@@ -43,7 +44,7 @@ for (const [story, engine, size] of [
 ]) {
   test(`the page's engine plays every task if an extra worker ${story}`, async () => {
     const pool = new WorkerPool(engine, 2);
-    assert.deepEqual(await pool.play(TASKS, always), RESULTS);
+    assert.deepEqual(await pool.play(TASKS, play, always), RESULTS);
     assert.deepEqual(engine.played.toSorted(), TASKS);
     assert.equal(pool.size, size);
   });
@@ -51,12 +52,13 @@ for (const [story, engine, size] of [
 
 test("a failure of the page's engine is reported", async () => {
   const pool = new WorkerPool({ ...fakeEngine(), call: fail }, 2);
-  await assert.rejects(pool.play(TASKS, always), /no worker/);
+  await assert.rejects(pool.play(TASKS, play, always), /no worker/);
 });
 
 test("tasks that are no longer wanted are not played", async () => {
   const engine = fakeEngine();
-  assert.equal(await new WorkerPool(engine, 1).play(TASKS, () => engine.played.length < 2), null);
+  const isWanted = () => engine.played.length < 2;
+  assert.equal(await new WorkerPool(engine, 1).play(TASKS, play, isWanted), null);
   assert.deepEqual(engine.played, ["a", "b"]);
 });
 
@@ -64,9 +66,9 @@ test("idle extra workers end, and the next search starts new ones", async ({ moc
   mock.timers.enable({ apis: ["setTimeout"] });
   const engine = fakeEngine();
   const pool = new WorkerPool(engine, 2);
-  await pool.play(TASKS, always);
+  await pool.play(TASKS, play, always);
   pool.release();
   mock.timers.runAll();
-  await pool.play(TASKS, always);
+  await pool.play(TASKS, play, always);
   assert.deepEqual([engine, ...engine.forks].map(({ rung }) => rung), ["url", null, "url"]);
 });

@@ -1,30 +1,17 @@
-// Plays a search's tasks on the page's engine, and on extra workers where they can start.
+// Plays a search's tasks on the engine that holds it, and on extra workers where they can start.
 
-/** @import { Engine } from "../../runtime/engine.js" */
-/** @import { Played } from "./answer.js" */
+/** @import { Engine } from "./engine.js" */
+
+/** @typedef {(engine: Engine, task: string) => Promise<string>} PlayTask resolves to its result */
 
 /** Each worker has its own Go heap. */
 const MAX_WORKERS = 4;
 /** Extra workers outlive a search by this long, since the reader's next change starts another. */
 const IDLE_MS = 5000;
 
-/**
- * Calls the audit. A call is short, and takes no signal: to abort it would end the worker, which
- * holds the search and also plays the findings.
- * @param {Engine} engine
- * @param {string} text
- * @param {Record<string, string>} request
- */
-export async function callAudit(engine, text, request) {
-  const { json } = await engine.call("audit", [new TextEncoder().encode(text), request]);
-  // Without a worker, the page can only draw and take input between calls.
-  if (engine.rung === "main") await new Promise((resolve) => void setTimeout(resolve));
-  return JSON.parse(`${json}`);
-}
-
 export class WorkerPool {
   /**
-   * @param {Engine} engine the page's, which the pool never stops
+   * @param {Engine} engine holds the search; the pool never stops it
    * @param {number} cores
    */
   constructor(engine, cores) {
@@ -41,11 +28,12 @@ export class WorkerPool {
   /**
    * Returns the tasks' results in order, or null if they are no longer wanted.
    *
-   * Errors: those of the page's engine. If an extra worker fails, the others play its task.
+   * Errors: those of the first engine. If an extra worker fails, the others play its task.
    * @param {string[]} tasks
+   * @param {PlayTask} playTask
    * @param {() => boolean} isWanted
    */
-  async play(tasks, isWanted) {
+  async play(tasks, playTask, isWanted) {
     /** @type {string[]} */
     const results = [];
     const queue = [...tasks.entries()];
@@ -55,9 +43,7 @@ export class WorkerPool {
         if (!next) return;
         const [index, task] = next;
         try {
-          /** @type {Played} */
-          const { result } = await callAudit(engine, "", { play: task });
-          results[index] = result;
+          results[index] = await playTask(engine, task);
         } catch (error) {
           if (engine === this.engine) throw error;
           queue.push(next);
@@ -77,10 +63,14 @@ export class WorkerPool {
   /** Ends the extra workers, unless more tasks come soon. */
   release() {
     clearTimeout(this.idleTimer);
-    this.idleTimer = setTimeout(() => {
-      for (const engine of this.extras) engine.stop();
-      this.extras.clear();
-    }, IDLE_MS);
+    this.idleTimer = setTimeout(() => this.stop(), IDLE_MS);
+  }
+
+  /** Ends the extra workers now. */
+  stop() {
+    clearTimeout(this.idleTimer);
+    for (const engine of this.extras) engine.stop();
+    this.extras.clear();
   }
 
   /** Starts the missing workers, and does not wait for them. */
