@@ -63,7 +63,7 @@ export default [
     rules: { "no-restricted-globals": ["error", "localStorage"] },
   },
   {
-    files: ["ui/session/**", "ui/incident/session.js"],
+    files: ["ui/session/**", "ui/{incident,workshop}/session.js"],
     rules: { "no-restricted-globals": ["error", "localStorage", "window", "document", "location"] },
   },
   { files: ["runtime/**"], rules: { "no-restricted-globals": ["error", "window", "HTMLElement"] } },

@@ -8,7 +8,7 @@ import { render } from "../ui/dom.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
 import { incidentChildrenOf } from "./frame-incident.js";
 import { childrenOf } from "./frame-lesson.js";
-import { postResults, tellParent } from "./frame-messages.js";
+import { postHeight, postResults } from "./frame-messages.js";
 import styles from "./frame-page.css";
 import { boxSteps } from "./frame-steps.js";
 import { adoptStyles } from "./host-page.js";
@@ -45,9 +45,7 @@ postResults();
 document.addEventListener("keydown", (event) => {
   if (moveOf(event) && document.querySelector("[present]")) window.parent.focus();
 });
-new ResizeObserver(() => tellParent({ type: "klog-height",
-  height: Math.ceil(document.documentElement.getBoundingClientRect().height) }))
-  .observe(document.documentElement);
+postHeight();
 window.addEventListener("hashchange", update);
 adoptStyles(document, [styles]);
 update();

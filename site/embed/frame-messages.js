@@ -8,6 +8,14 @@
  */
 export const tellParent = (message) => window.parent.postMessage(message, "*");
 
+/** Posts the page's height, now and whenever it changes. */
+export function postHeight() {
+  const page = document.documentElement;
+  const post = () =>
+    tellParent({ type: "klog-height", height: Math.ceil(page.getBoundingClientRect().height) });
+  new ResizeObserver(post).observe(page);
+}
+
 /**
  * Posts each result of the page's elements.
  * @param {(element: Element) => { page?: string, id?: string }} sourceOf tells them apart

@@ -119,7 +119,10 @@ export function startPage({ tools = [], single } = {}) {
     ["main", openForPrint],
   ];
   enableParts(parts, page);
-  if (window.parent !== window) postResults(({ id }) => ({ page: name, id }));
+  if (window.parent !== window) {
+    data.framed = "";
+    postResults(({ id }) => ({ page: name, id }));
+  }
   data.scripts = "allowed"; // see scripts-allowed.js
 }
 

@@ -41,4 +41,5 @@ startPage({ tools: [
   [".demos", onDemand(async () => (await import("./demo-cards.js")).enableDemoCards)],
   [".marks", onDemand(async () => (await import("./picture-key.js")).enablePictureKey)],
   ["klog-audit", onDemand(async () => (await import("./audit/audit.js")).enableAudit)],
+  ["klog-workshop", onDemand(async () => (await import("./workshop.js")).enableWorkshop)],
 ] });

@@ -5,7 +5,7 @@ const POLL_MS = 1000;
 
 /** The widgets that use each wasm module, by the data attribute that has the module's path. */
 const WIDGETS = {
-  wasm: "klog-demo, klog-playground, klog-audit, section.predict",
+  wasm: "klog-demo, klog-playground, klog-audit, klog-workshop, section.predict",
   httpWasm: "section.http",
   inspectorWasm: "klog-inspector",
 };

@@ -11,6 +11,7 @@ import { startSearch } from "./search/results.js";
 import { parseFragment } from "./single/address.js";
 import { listenUntil } from "./single/listeners.js";
 import { ScrollHistory, goTo, restorePosition } from "./single/scroll-history.js";
+import { enableWorkshop } from "./workshop.js";
 
 /**
  * @typedef {object} Pack
@@ -93,7 +94,7 @@ class Router {
     if (!page.endsWith(".html")) return;
     startPage({
       tools: [[".demos", enableDemoCards], [".marks", enablePictureKey],
-        ["klog-audit", enableAudit]],
+        ["klog-audit", enableAudit], ["klog-workshop", enableWorkshop]],
       single: { startSearch, loadPacked: async () => this.engine },
     });
   }

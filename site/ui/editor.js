@@ -18,6 +18,9 @@ import { h } from "./dom.js";
  * @property {boolean} wraps
  * @property {() => void} onFocus
  * @property {(script: string) => void} onInput
+ * @property {string} [placeholder]
+ * @property {Child} [coloured] the same text with colours, which lies under the text area
+ * @property {(line: number) => void} [onPickLine] a line's number was pressed
  */
 
 const MAX_LISTED = 5;
@@ -80,6 +83,12 @@ export function editorView(t, editor) {
   const list = (id, all) => h("ul", { id, class: id }, all.slice(0, MAX_LISTED).map((each) =>
     h("li", null, button(t("play.line", each), () => goTo(each.line), { class: "link" }),
       " ", each.message)));
+  /** @param {MouseEvent & { currentTarget: Element }} event */
+  const pickLine = ({ currentTarget, offsetY }) => {
+    const { lineHeight, paddingTop } = getComputedStyle(currentTarget);
+    const line = Math.ceil((offsetY - parseFloat(paddingTop)) / parseFloat(lineHeight));
+    if (line >= 1 && line <= lines.length) editor.onPickLine?.(line);
+  };
   const widest = lines.reduce((most, line) => Math.max(most, line.length), 0);
   const hasCurrent = !!current && errors.length === 0 && current <= lines.length;
   const wraps = editor.wraps && lines.length <= MAX_WRAPPED;
@@ -92,13 +101,15 @@ export function editorView(t, editor) {
         class: "current", vars: { "line-number": current }, mount: follow }),
       wraps ? wrappedLines(lines, marks) : h("span", null, marks.map(({ line, kind, props }) =>
         h("i", { class: kind, vars: { "line-number": line }, ...props }))),
-      !wraps && h("pre", { "aria-hidden": true }, numbers),
+      !wraps && h("pre", { "aria-hidden": true, "onclick": pickLine }, numbers),
       h("div", null,
+        editor.coloured && h("pre", { "class": "coloured", "aria-hidden": true }, editor.coloured),
         setup && h("pre", { part: "setup", class: "setup", role: "group", translate: "no",
           "aria-label": t("play.setup") }, setup),
         h("textarea", { id: "script", value: script.slice(setup.length), wrap: "off",
           spellcheck: "false", autocapitalize: "off", autocomplete: "off", translate: "no",
-          placeholder: t(setup || commands ? "play.your-lines" : "play.placeholder"),
+          placeholder: editor.placeholder
+            ?? t(setup || commands ? "play.your-lines" : "play.placeholder"),
           "aria-invalid": errors.length > 0, "aria-describedby": "rules errors notes",
           onfocus: editor.onFocus,
           oninput: (/** @type {any} */ event) => editor.onInput(setup + event.target.value) })))),

@@ -8,7 +8,9 @@ import { asWritten } from "./source/writing.js";
 /** @import { Child } from "./dom.js" */
 /** @import { ElementWork } from "./saved/element-work.js" */
 /** @import { Markup } from "./source/lesson.js" */
-/** @import { Context } from "./types.js" */
+/** @import { Lang } from "./types.js" */
+
+/** @typedef {{ host: HTMLElement, lang: Lang, course: object | null, update(): void }} Context */
 
 /** @type {(title: string, ...content: Child[]) => Child} */
 export const helpNote = (title, ...content) =>
@@ -21,7 +23,7 @@ export const helpNote = (title, ...content) =>
  */
 export function revealHelp({ host, update }, opened) {
   update();
-  const selector = `:is(.slide, .lesson, .incident) .help > ${opened}`;
+  const selector = `:is(.slide, .lesson, .incident, .level) .help > ${opened}`;
   queueMicrotask(() =>
     host.shadowRoot?.querySelector(selector)?.scrollIntoView({ block: "nearest" }));
 }

@@ -159,7 +159,7 @@ export interface EvidenceCatalogue {
 /** A page of the course, as the summary of a progress file needs it. */
 export interface SyllabusPage {
   name: string;
-  kind: "lesson" | "incident" | "";
+  kind: "lesson" | "level" | "incident" | "";
   title: Record<Lang, string>;
   rightAnswers: Record<string, number>;
 }

@@ -34,6 +34,6 @@ func (b *builder) downloads() error {
 func (b *builder) render(medium page.Medium, packed string) (output.Files, error) {
 	data := map[string]string{"build": b.assets.Data["build"], "packed": packed}
 	return b.sources.Render(page.Assets{Medium: medium, CSS: b.assets.CSS, HomeCSS: b.assets.HomeCSS,
-		JS: b.assets.JS, Messages: b.assets.Messages, Search: b.assets.Search, Embed: b.assets.Embed,
-		Data: data})
+		WorkshopCSS: b.assets.WorkshopCSS, JS: b.assets.JS, Messages: b.assets.Messages,
+		Search: b.assets.Search, Embed: b.assets.Embed, Data: data})
 }

@@ -36,7 +36,8 @@ func (b *builder) single() (download, error) {
 			made.holds[name] = b.must(withinOneFile(name, data, rendered))
 		}
 	}
-	style := singleStyle(slices.Concat(b.out[b.assets.CSS], b.out[b.assets.HomeCSS]))
+	style := singleStyle(
+		slices.Concat(b.out[b.assets.CSS], b.out[b.assets.WorkshopCSS], b.out[b.assets.HomeCSS]))
 	script := b.classic("js/single.js", nil)
 	all := packed{Pages: map[string]string{}, CSS: string(style)}
 	for name, data := range made.holds {

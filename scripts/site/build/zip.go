@@ -34,7 +34,7 @@ func (b *builder) zip() (download, error) {
 		return download{}, err
 	}
 	files[engine], files[readFirst] = script, []byte(readFirstText)
-	shared := []string{b.assets.CSS, b.assets.HomeCSS, licences.FileName}
+	shared := []string{b.assets.CSS, b.assets.HomeCSS, b.assets.WorkshopCSS, licences.FileName}
 	for _, name := range append(shared, b.pageFiles...) {
 		files[name] = b.out[name]
 	}

@@ -21,6 +21,7 @@ type Directive struct {
 
 var containers = []string{
 	"quiz", "predict", "note", "guide", "answer", "exercise", "incident", "code", "demos", "tools",
+	"level",
 }
 
 var kindDirective = ast.NewNodeKind("Directive")

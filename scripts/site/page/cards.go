@@ -25,18 +25,13 @@ var demoExcerpts = []demoExcerpt{
 	{"recovery", "torn-tail", []string{"torn", "kept", "size-after"}, false},
 }
 
-// listingLine is a line in the picture on a tool's card. Note is the key of a message about it,
-// which cards_test.go checks against the tool.
+// listingLine is a line in the picture on a tool's card. Note is the key of a message about it.
 type listingLine struct{ Text, Note string }
 
-var (
-	playgroundListing = []listingLine{
-		{"producer till", ""}, {"send tea --drop ack", ""}, {"resend", "page.tools.twice"},
-	}
-	settingsListing = []listingLine{
-		{"linger.ms=5", ""}, {"acks=1", "page.tools.loses"}, {"retries=3", ""},
-	}
-)
+// settingsListing is checked against the audit in cards_test.go.
+var settingsListing = []listingLine{
+	{"linger.ms=5", ""}, {"acks=1", "page.tools.loses"}, {"retries=3", ""},
+}
 
 // tableCell matches words up to a gap of two spaces. In Thai, one label has no such gap after it.
 var tableCell = regexp.MustCompile(`^log end offset|\S+(?: \S+)*`)
@@ -75,8 +70,8 @@ func (l *layout) demoCards(n *markdown.Directive) block {
 
 // toolCards renders ":::tools". Each item of its list has a link and a sentence.
 func (l *layout) toolCards(n *markdown.Directive) block {
-	if len(l.incidents) == 0 {
-		l.errorf(n, ":::tools needs an incident for its picture")
+	if len(l.incidents) == 0 || len(l.levels[l.Lang]) == 0 {
+		l.errorf(n, ":::tools needs a level and an incident for its pictures")
 		return block{}
 	}
 	first := l.incidents[0]
@@ -84,7 +79,7 @@ func (l *layout) toolCards(n *markdown.Directive) block {
 		ID                    string
 		Picture, Title, About template.HTML
 	}{
-		{ID: "playground", Picture: l.execute("tool-listing", playgroundListing)},
+		{ID: workshopPage, Picture: l.execute("tool-listing", faultListing(l.levels[l.Lang][0]))},
 		{ID: onCallPage, Picture: l.execute("tool-chart", fields{
 			"Title": l.pages[incidentPrefix+first.Name].Heading,
 			"Chart": first.replays[l.Lang].Charts[0]})},

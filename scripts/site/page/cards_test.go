@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"kaenlog/engine/audit"
-	"kaenlog/engine/scenario"
 	"kaenlog/scripts/testtier"
 )
 
@@ -16,14 +15,6 @@ func listingText(lines []listingLine) (text string) {
 		text += line.Text + "\n"
 	}
 	return text
-}
-
-func TestThePlaygroundsCardSavesTeaTwice(t *testing.T) {
-	script := listingText(playgroundListing) + "expect log=tea,tea"
-	run := scenario.Play([]byte(script), scenario.Options{})
-	if run.Exit() != 0 {
-		t.Error(run.Text())
-	}
 }
 
 func TestTheSettingsCardMarksTheLineThatLosesARecord_CI(t *testing.T) {

@@ -19,8 +19,12 @@
 //	:::incident NAME … :::      all of the page on-call-NAME: an alert, hints and a debrief;
 //	                            package incident reads its script, goals and changes
 //	:::incidents                a card for each incident
+//	:::level LESSON [EXCERPT…] … :::
+//	                            all of the page workshop-NAME: its hints, the lesson that it
+//	                            practises, and the Go in its debrief; package level has the rest
+//	:::levels                   a card for each level
 //	:::demos … :::              the front page's cards of the three demos, with one Run button
-//	:::tools … :::              its cards of the playground, On call and the settings check
+//	:::tools … :::              its cards of the workshop, On call and the settings check
 //	:::key                      the stage's marks with captions
 //	:::inspector                a <klog-inspector>
 //	:::audit                    a <klog-audit>, which checks the reader's settings

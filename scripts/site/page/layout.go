@@ -72,7 +72,7 @@ func (l *layout) heading(n *ast.Heading) {
 // oncePerPage lists the directives that take no argument, and that a page may have only once.
 var oncePerPage = []string{
 	"inspector", "audit", "key", "http", "references", "glossary", "deeper", "incidents",
-	"whole-demo", "demos", "tools", "teachers",
+	"levels", "whole-demo", "demos", "tools", "teachers",
 }
 
 func (l *layout) directive(n *markdown.Directive) {
@@ -107,6 +107,10 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.add(n, l.incidentList())
 	case "incident":
 		l.errorf(n, ":::incident belongs on the page %q", incidentPrefix+n.Arg)
+	case "levels":
+		l.add(n, l.levelList())
+	case "level":
+		l.errorf(n, ":::level belongs on a page %sNAME", levelPrefix)
 	case "inspector":
 		l.Interactive = l.Interactive || l.assets.Medium == Site
 		l.add(n, block{kind: tool, wide: true, html: l.execute("inspector", l.assets.Medium == Site)})

@@ -4,7 +4,7 @@ import "slices"
 
 // The header names these pages by the messages page.shortcut.NAME, and others by their headings.
 var (
-	shortcuts   = []string{onCallPage, "playground"}
+	shortcuts   = []string{workshopPage, onCallPage, "playground"}
 	firstOfMore = []string{"questions", "check", "glossary"}
 )
 
@@ -64,7 +64,7 @@ func (d *document) menuLinks(names []string) (links []menuLink) {
 		}
 		if name == d.Name {
 			link.Current = "page"
-		} else if name == onCallPage && d.IsIncident() {
+		} else if name == onCallPage && d.IsIncident() || name == workshopPage && d.IsLevel() {
 			link.Current = "true"
 		}
 		links = append(links, link)

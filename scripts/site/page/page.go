@@ -13,13 +13,14 @@ import (
 type Assets struct {
 	CSS            string
 	HomeCSS        string // what only the front page needs; "" for none
+	WorkshopCSS    string // the same for the workshop's pages
 	JS             string
 	Messages       map[string]string // by language: the script with the messages that JS needs
 	RunsDir        string            // the folder for the guides' recorded runs; "" for none
 	Search         map[string]string // by language: the script that the search box loads
 	ScriptsAllowed string            // the script that hides the blocked-scripts notice; "" for none
 	Data           map[string]string // written to <html> as data-KEY="value"
-	AuditData      map[string]string // overrides Data on a page with :::audit, for its own engine
+	AuditData      map[string]string // overrides Data on the pages that run the audit's module
 	Installable    bool              // pages link to a web app manifest and have NoCourseSize
 	Site           string            // the site's URL with a final slash; "" if unknown
 	Medium         Medium

@@ -39,8 +39,11 @@ func (c *course) addPage(n *source.Node) {
 	c.order = append(c.order, n.Text)
 }
 
-// pageNames returns the pages of orderFile, and then those of the incidents, which no menu lists.
-func (c *course) pageNames() []string { return slices.Concat(c.order, c.incidentPages()) }
+// pageNames returns the pages of orderFile, and then those of the levels and the incidents, which
+// no menu lists.
+func (c *course) pageNames() []string {
+	return slices.Concat(c.order, c.levelPages(), c.incidentPages())
+}
 
 func (c *course) parsePages() {
 	for _, e := range c.editions {
@@ -61,9 +64,12 @@ func (c *course) parsePages() {
 func (c *course) layOutPages() {
 	for _, e := range c.editions {
 		for _, d := range e.pages {
-			if d.IsIncident() {
+			switch {
+			case d.IsIncident():
 				d.layOutIncident()
-			} else {
+			case d.IsLevel():
+				d.layOutLevel()
+			default:
 				d.layOut()
 			}
 		}

@@ -117,7 +117,18 @@ func (e *edition) searchEntries(other *edition) []SearchEntry {
 		}
 		all = append(all, e.pages[name].codeEntries()...)
 	}
-	return slices.Concat(all, names, e.exampleEntries(other), e.incidentEntries())
+	return slices.Concat(all, names, e.exampleEntries(other), e.levelEntries(other),
+		e.incidentEntries())
+}
+
+// levelEntries returns each level's title and description, which names the pattern that it teaches.
+func (e *edition) levelEntries(other *edition) (all []SearchEntry) {
+	for _, name := range e.levelPages() {
+		d := e.pages[name]
+		all = append(all, SearchEntry{Kind: "level", Href: hrefOf(name), Title: d.Heading,
+			Text: d.Description, Hints: []string{d.Title, other.pages[name].Heading}})
+	}
+	return all
 }
 
 // incidentEntries returns each incident's title and alert. The rest would give its cause away.

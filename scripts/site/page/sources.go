@@ -9,6 +9,7 @@ import (
 
 	"kaenlog/scripts/site/excerpt"
 	"kaenlog/scripts/site/guide"
+	"kaenlog/scripts/site/level"
 	"kaenlog/scripts/site/preset"
 	"kaenlog/scripts/site/program"
 	"kaenlog/scripts/site/source"
@@ -22,6 +23,7 @@ type Sources struct {
 	scenarios map[string]string
 	guides    map[string]*guide.Guide
 	incidents []*playedIncident                 // in the order of their list
+	levels    map[string][]*level.Level         // by language, in the order of the workshop
 	marks     map[string]Mark                   // of the scenarios that Kafka has confirmed
 	demosIn   map[string]map[string]*goldenDemo // by language and demo name
 	excerpts  map[string]excerpt.Excerpt
@@ -44,6 +46,7 @@ func Load(repo fs.FS) (*Sources, error) {
 		c.loadMarks()
 		c.loadDemos()
 		c.loadIncidents()
+		s.levels = level.Load(repo, Languages(), c.errs)
 	}, func() {
 		s.guides = guide.Load(repo, s.presets, s.scenarios, c.errs)
 		c.playIncidents()
@@ -56,14 +59,16 @@ func Load(repo fs.FS) (*Sources, error) {
 	return s, nil
 }
 
-// Check plays what no page depends on: the scenarios, the exercises' solutions, each value of each
-// slider and each choice of each incident. That takes longer than Load. Errors are as for Load.
+// Check plays what no page depends on: the scenarios, the solutions of the exercises and the levels,
+// each value of each slider and each choice of each incident. That takes longer than Load. Errors
+// are as for Load.
 func (s *Sources) Check() error {
 	var errs source.Errors
 	preset.Check(s.presets, s.scenarios, &errs)
 	source.InParallel(s.incidents, &errs, func(in *playedIncident, errs *source.Errors) {
 		in.Check(errs)
 	})
+	source.InParallel(s.levels["en"], &errs, (*level.Level).CheckSolution)
 	return errors.Join(errs.Err(), s.CheckSliders())
 }
 

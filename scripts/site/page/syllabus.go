@@ -3,7 +3,7 @@ package page
 // SyllabusPage is what the summary of a progress file needs to know about a page.
 type SyllabusPage struct {
 	Name         string            `json:"name"`
-	Kind         string            `json:"kind"`         // "lesson", "incident" or ""
+	Kind         string            `json:"kind"`         // "lesson", "level", "incident" or ""
 	Title        map[string]string `json:"title"`        // by language
 	RightAnswers map[string]int    `json:"rightAnswers"` // by the id under which an answer is saved
 }
@@ -19,9 +19,12 @@ func (s *Sources) Syllabus() ([]SyllabusPage, error) {
 	for _, name := range c.pageNames() {
 		d := c.editions[0].pages[name]
 		page := SyllabusPage{Name: name, Title: map[string]string{}, RightAnswers: d.rightAnswers}
-		if d.IsIncident() {
+		switch {
+		case d.IsIncident():
 			page.Kind = "incident"
-		} else if d.RoutePlace() != "" {
+		case d.IsLevel():
+			page.Kind = "level"
+		case d.RoutePlace() != "":
 			page.Kind = "lesson"
 		}
 		for _, e := range c.editions {
@@ -33,7 +36,7 @@ func (s *Sources) Syllabus() ([]SyllabusPage, error) {
 }
 
 // findRightAnswers lays out as little as it can: both languages have the same questions, and
-// incidents have none.
+// levels and incidents have none.
 func (c *course) findRightAnswers() {
 	for _, name := range c.order {
 		c.editions[0].pages[name].layOut()

@@ -82,6 +82,9 @@ func (e *edition) view(name string, other *edition) *pageView {
 	if d.IsIncident() {
 		sequence = append([]string{onCallPage}, e.incidentPages()...)
 	}
+	if d.IsLevel() {
+		sequence = append([]string{workshopPage}, e.levelPages()...)
+	}
 	index := slices.Index(sequence, name)
 	if index > 0 {
 		v.Previous, v.Path = e.pages[sequence[index-1]], e.Dir+d.Name+".html"
@@ -107,6 +110,17 @@ func (v *pageView) Pages() (pages []*document) {
 // Home reports whether this is the front page.
 func (v *pageView) Home() bool { return v.Name == homePage }
 
+// OwnCSS returns the style sheet that only this kind of page needs, or "".
+func (v *pageView) OwnCSS() string {
+	switch {
+	case v.Home():
+		return v.Assets.HomeCSS
+	case v.Name == workshopPage || v.IsLevel():
+		return v.Assets.WorkshopCSS
+	}
+	return ""
+}
+
 // IsProse reports whether the page has no exhibits.
 func (v *pageView) IsProse() bool {
 	return !slices.ContainsFunc(v.Parts, func(p *part) bool { return p.Exhibits != "" })
@@ -121,7 +135,7 @@ func (v *pageView) ContentsAt() int {
 // DataAttributes returns Assets.Data as attributes, whose names a template cannot compute.
 func (v *pageView) DataAttributes() template.HTMLAttr {
 	data := maps.Collect(maps.All(v.Assets.Data))
-	if auditTag.MatchString(v.content()) {
+	if v.IsLevel() || auditTag.MatchString(v.content()) {
 		maps.Copy(data, v.Assets.AuditData)
 	}
 	var attributes []string

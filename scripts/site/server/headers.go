@@ -14,6 +14,10 @@ const HeadersFile = "_headers"
 const crossOrigin = "  Access-Control-Allow-Origin: *\n" +
 	"  Cross-Origin-Resource-Policy: cross-origin\n"
 
+// A level of the workshop may stand in anybody's frame.
+const framable = "  ! Content-Security-Policy\n" +
+	"  Content-Security-Policy: " + ContentSecurityPolicy + "\n"
+
 // Headers is the contents of HeadersFile. Later rules add to earlier ones; "!" removes a header.
 const Headers = `/*
   Content-Security-Policy: ` + ContentSecurityPolicy + `; frame-ancestors 'none'
@@ -25,6 +29,8 @@ const Headers = `/*
 /embed.html
   ! Content-Security-Policy
   Content-Security-Policy: ` + ContentSecurityPolicy + `; worker-src 'self' blob:
-` + crossOrigin + `/embed/*
+` + crossOrigin + `/workshop-*
+` + framable + `/en/workshop-*
+` + framable + `/embed/*
   ! Content-Security-Policy
 ` + crossOrigin

@@ -21,6 +21,9 @@ const FILE_NAME = "kaen-log-progress.json";
 const MAX_SHOWN_TEXTS = 20;
 const MAX_SHOWN_CHARACTERS = 20_000;
 
+/** @type {Record<string, string>} by the kind of page */
+const TEXT_LABELS = { incident: "progress.file.fixes", level: "progress.file.programs" };
+
 /** @type {(t: Translate, summary: PageSummary) => string} */
 function factsOf(t, { page, isSolved, answers, otherAnswers, hints, sawSolution, replays }) {
   return [
@@ -79,7 +82,7 @@ export class ProgressFilePanel {
   #preview(name, file) {
     const { t } = this.#page;
     const syllabus = JSON.parse(__KLOG_SYLLABUS__);
-    const { lessons, incidents, pages, unknownPages } = summarize(syllabus, file.work);
+    const { lessons, levels, incidents, pages, unknownPages } = summarize(syllabus, file.work);
     const time = file.savedAt
       .toLocaleString(languageOf(this.#container), { dateStyle: "medium", timeStyle: "short" });
     const items = pages.map((summary) => ({ summary, fold: new Disclosure(() => this.#draw()) }));
@@ -87,7 +90,8 @@ export class ProgressFilePanel {
       h("h2", { tabindex: -1 }, name),
       h("p", null, t("progress.file.saved-at", { time })),
       h("p", null, h("b", null,
-        t("progress.file.lessons", lessons), " · ", t("progress.file.incidents", incidents))),
+        t("progress.file.lessons", lessons), " · ", t("progress.file.levels", levels), " · ",
+        t("progress.file.incidents", incidents))),
       h("ul", null, items.map(({ summary, fold }) => this.#pageView(summary, fold))),
       unknownPages > 0 && h("p", null, t("progress.file.unknown", { count: unknownPages })),
       h("p", null, t("progress.file.about-merge")),
@@ -101,8 +105,7 @@ export class ProgressFilePanel {
   #pageView(summary, fold) {
     const { t } = this.#page;
     const { page, texts } = summary;
-    const label = t(page.kind === "incident" ? "progress.file.fixes" : "progress.file.scripts",
-      { count: texts.length });
+    const label = t(TEXT_LABELS[page.kind] ?? "progress.file.scripts", { count: texts.length });
     const content = () => texts.slice(0, MAX_SHOWN_TEXTS)
       .map((text) => scroller(label, h("pre", CODE, shorten(text, MAX_SHOWN_CHARACTERS))));
     return h("li", null,

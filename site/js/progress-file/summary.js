@@ -56,7 +56,7 @@ function summaryOf(page, { progress, elements }) {
     hints: help.reduce((most, { hintsOpened }) => Math.max(most, hintsOpened), 0),
     sawSolution: help.some(({ solutionShown }) => solutionShown),
     replays: attempts.reduce((sum, { replays }) => sum + replays, 0),
-    texts: distinct([...textsOf("script"), ...textsOf("version"), ...otherScripts, ...fixes])
+    texts: distinct([...["script", "held", "version"].flatMap(textsOf), ...otherScripts, ...fixes])
       .filter(Boolean),
   };
 }
@@ -76,6 +76,7 @@ export function summarize(syllabus, work) {
   for (const { name } of syllabus) unknown.delete(name);
   return {
     lessons: solvedOf("lesson"),
+    levels: solvedOf("level"),
     incidents: solvedOf("incident"),
     pages: all.filter((each) => each.isSolved || each.hasElementWork || each.answers.count > 0),
     unknownPages: unknown.size,

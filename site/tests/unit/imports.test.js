@@ -6,7 +6,7 @@ import { posix } from "node:path";
 import { test } from "node:test";
 
 const site = new URL("../../", import.meta.url);
-const WIDGETS = ["playground", "incident", "showcase", "demo"];
+const WIDGETS = ["playground", "incident", "showcase", "demo", "workshop"];
 const COMMENT = /\/\*[^]*?\*\//g;
 
 const sources = new Map(["ui/", "js/", "embed/", "runtime/"]
@@ -48,7 +48,7 @@ for (const widget of WIDGETS) {
 
 test("a session knows no DOM and no player", () => {
   const drawing = /^ui\/(dom\.js|controls\.js|player|stage|cluster|guide)/;
-  assert.deepEqual(importsBetween(/^ui\/(session\/|incident\/session)/, drawing), []);
+  assert.deepEqual(importsBetween(/^ui\/(session\/|(incident|workshop)\/session)/, drawing), []);
 });
 
 test("the player knows no session, lesson or cluster", () => {

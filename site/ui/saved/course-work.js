@@ -12,7 +12,9 @@ import { browserStore } from "./storage.js";
  * @property {Record<string, string>} elements the stored texts, by their keys without the prefix
  * @property {Record<string, string>} preferences
  */
-/** @typedef {"script" | "stamp" | "version" | "others" | "help" | "attempt" | "guess"} Kind */
+/**
+ * @typedef {"script" | "stamp" | "version" | "others" | "held" | "help" | "attempt" | "guess"} Kind
+ */
 
 /** @type {[Kind, RegExp][]} what follows "PAGE ELEMENT" in each kind of key (keys.js) */
 const KINDS = [
@@ -20,6 +22,7 @@ const KINDS = [
   ["stamp", /^( kafka| steps)? for$/],
   ["version", /^ [\da-f]+$/],
   ["others", /^( guess [\da-f]+)? others$/],
+  ["held", /^ held$/],
   ["help", /^ help [\da-f]+$/],
   ["attempt", /^ incident [\da-f]+$/],
   ["guess", /^ guess [\da-f]+$/],

@@ -1,7 +1,7 @@
 // What the reader has done in one element: a script, guesses, hints, or an attempt at an incident.
 
 import { checksum } from "../checksum.js";
-import { attemptKey, elementKey, guessKey, helpKey, stampKey } from "./keys.js";
+import { attemptKey, elementKey, guessKey, heldKey, helpKey, stampKey } from "./keys.js";
 import { addHelp, fixFields, parseAttempt, parseHelp } from "./records.js";
 import { SavedScript } from "./script.js";
 import { browserStore } from "./storage.js";
@@ -97,6 +97,16 @@ export class ElementWork {
   /** @param {HelpRecord} help */
   addHelp(help) {
     this.#store.update(helpKey(this.#key, this.#version), (text) => addHelp(text, help));
+  }
+
+  /** In a level of the workshop: the last program that held, or null. */
+  get held() {
+    return this.#store.read(heldKey(this.#key));
+  }
+
+  /** @param {string} program */
+  keepHeld(program) {
+    this.#store.write(heldKey(this.#key), program);
   }
 
   get attempt() {

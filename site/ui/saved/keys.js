@@ -36,6 +36,9 @@ export const helpKey = (element, version) => `${element} help ${version}`;
 /** @type {(element: string, version: string) => string} */
 export const attemptKey = (element, version) => `${element} incident ${version}`;
 
+/** @type {(element: string) => string} a level's last program that the judge could not break */
+export const heldKey = (element) => `${element} held`;
+
 /** @type {(element: string, id: string) => string} */
 export const guessKey = (element, id) => `${element} guess ${id}`;
 

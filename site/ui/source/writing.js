@@ -4,7 +4,6 @@
 import { languageTagOf } from "../i18n.js";
 import { labelOf, slotted } from "../slots.js";
 
-/** @import { Context } from "../types.js" */
 /** @import { Markup } from "./lesson.js" */
 
 /** @typedef {{ dir: string, lang: string }} Writing */
@@ -23,7 +22,7 @@ function writingOf(host, part = host) {
 
 /**
  * Gives the copies of a slot's elements what the originals inherit.
- * @param {Context} context
+ * @param {{ host: HTMLElement, course: object | null }} context
  * @param {"task" | "alert" | "hint" | "explanation"} slot
  * @param {Markup[]} copies
  * @returns {Markup[]}

@@ -1,0 +1,169 @@
+package page
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"html/template"
+	"slices"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+
+	"kaenlog/scripts/site/highlight"
+	"kaenlog/scripts/site/level"
+	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/source"
+)
+
+const (
+	workshopPage = "workshop" // the list of levels
+	levelPrefix  = "workshop-"
+)
+
+// levelPages returns the name of each level's page.
+func (c *course) levelPages() (names []string) {
+	for _, lv := range c.levels[Languages()[0]] {
+		names = append(names, levelPrefix+lv.Task.Level)
+	}
+	return names
+}
+
+// IsLevel reports whether this is the page of a level.
+func (d *document) IsLevel() bool { return slices.Contains(d.levelPages(), d.Name) }
+
+// levelView is the data of the template "level".
+type levelView struct {
+	*level.Level
+	Number    int // in its track
+	Heading   template.HTML
+	Situation string
+	Layout    string // of a batch's bytes, if the task has that
+
+	Hints                  []hint
+	Excerpts               []template.HTML
+	LessonURL, LessonTitle string
+	Next                   *document // nil for the last level
+
+	StartCode, SolutionCode template.HTML
+	Data                    levelData
+}
+
+// levelData is what the page's script needs. site/ui/workshop/types.d.ts has the same.
+type levelData struct {
+	Name         string          `json:"name"`
+	Program      string          `json:"program"`
+	Solution     string          `json:"solution"`
+	LanguageRule string          `json:"languageRule"`
+	Opening      json.RawMessage `json:"opening"`
+	Verdict      json.RawMessage `json:"verdict"`
+}
+
+// layOutLevel lays out a level's page. The element arranges all of it, even the h1.
+func (d *document) layOutLevel() {
+	n, isDirective := d.root.LastChild().(*markdown.Directive)
+	if d.root.ChildCount() != 2 || !isDirective || n.Name != "level" || n.Arg == "" ||
+		!n.HasChildren() {
+		d.errs.Add(source.Start(d.file), "want only an h1, and :::level LESSON with the hints")
+		return
+	}
+	l := &layout{document: d}
+	view := l.levelView(n)
+	if d.Heading != view.Task.Title {
+		d.errorf(d.root.FirstChild(), "want the engine's title, %q", view.Task.Title)
+	}
+	d.addID(n, "program")
+	l.addToOutline(n, fmt.Sprintf(":::level %s with %d hints", n.Arg, len(view.Hints)))
+	d.Parts = []*part{{level: 1, wide: true, Exhibits: d.execute("level", view)}}
+	d.Interactive = true
+}
+
+func (l *layout) levelView(n *markdown.Directive) levelView {
+	pages := l.levelPages()
+	index := slices.Index(pages, l.Name)
+	lv := l.levels[l.Lang][index]
+	args := strings.Fields(n.Arg)
+	lessonPage, _, _ := strings.Cut(args[0], "#")
+	situation, byteLayout, _ := strings.Cut(lv.Task.Task, "\n ")
+	view := levelView{
+		Level:        lv,
+		Number:       slices.Index(lv.Track.Levels, lv) + 1,
+		Heading:      l.html(l.root.FirstChild()),
+		Situation:    situation,
+		Hints:        l.hints(markdown.Children(n)),
+		LessonURL:    l.href(mention{l.pos(n), args[0]}),
+		LessonTitle:  l.titleOf(lessonPage),
+		StartCode:    l.starlark(n, lv.Task.Program),
+		SolutionCode: l.starlark(n, lv.Solution),
+		Data: levelData{Name: lv.Task.Level, Program: lv.Task.Program, Solution: lv.Solution,
+			LanguageRule: lv.LanguageRule, Opening: lv.Opening, Verdict: lv.Verdict},
+	}
+	if byteLayout != "" {
+		view.Layout = " " + byteLayout
+	}
+	for _, name := range args[1:] {
+		view.Excerpts = append(view.Excerpts, l.excerpt(n, name))
+	}
+	if index+1 < len(pages) {
+		view.Next = l.pages[pages[index+1]]
+	}
+	return view
+}
+
+func (l *layout) starlark(n ast.Node, code string) template.HTML {
+	html, err := highlight.HTML("program.py", code)
+	if err != nil {
+		l.errorf(n, "%v", err)
+	}
+	return html
+}
+
+// levelList renders ":::levels": a card for each level, under the title of its track.
+func (l *layout) levelList() block {
+	var tracks []fields
+	for _, first := range l.levels[l.Lang] {
+		if first != first.Track.Levels[0] {
+			continue
+		}
+		var cards []fields
+		for i, lv := range first.Track.Levels {
+			cards = append(cards, fields{"Number": i + 1, "Page": l.pages[levelPrefix+lv.Task.Level],
+				"Listing": faultListing(lv)})
+		}
+		tracks = append(tracks, fields{"Track": first.Track, "Cards": cards})
+	}
+	return block{kind: tool, wide: true, html: l.execute("levels", tracks)}
+}
+
+// faultListing returns three lines of a starting program, and marks the one at which the first
+// fault of its failure strikes. A damaged file strikes before the program's first line.
+func faultListing(lv *level.Level) (listing []listingLine) {
+	const count = 3
+	isFault := func(row level.Row) bool { return row.Kind == "fault" }
+	history := lv.Failure.History
+	marked := cmp.Or(history[slices.IndexFunc(history, isFault)].Line, 1) - 1
+	lines := strings.Split(strings.TrimSpace(lv.Task.Program), "\n")
+	first := max(marked-count+1, 0)
+	for i, text := range compactIndentation(lines[first : first+count]) {
+		line := listingLine{Text: text}
+		if first+i == marked {
+			line.Note = "page.workshop.fault." + lv.Failure.FaultKinds[0]
+		}
+		listing = append(listing, line)
+	}
+	return listing
+}
+
+// compactIndentation removes the margin that all lines share, and halves what is left.
+func compactIndentation(lines []string) (compact []string) {
+	marginOf := func(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
+	shared := marginOf(lines[0])
+	for _, line := range lines {
+		shared = min(shared, marginOf(line))
+	}
+	for _, line := range lines {
+		margin := strings.Repeat(" ", (marginOf(line)-shared)/2)
+		compact = append(compact, margin+strings.TrimSpace(line))
+	}
+	return compact
+}

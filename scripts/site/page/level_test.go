@@ -1,0 +1,67 @@
+package page
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
+)
+
+const enOutboxPage = "content/en/workshop-outbox.md"
+
+// addWorkshop gives the test site the course's levels, which then all follow its one lesson.
+func addWorkshop(t *testing.T, site fstest.MapFS) {
+	t.Helper()
+	const course = "../../../site/"
+	for _, pattern := range []string{"content/workshop/*.star", "content/??/workshop*.md"} {
+		files, err := filepath.Glob(course + pattern)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, file := range files {
+			data, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			data = regexp.MustCompile(`:::level .*`).ReplaceAll(data, []byte(":::level lesson"))
+			site[strings.TrimPrefix(filepath.ToSlash(file), course)] = &fstest.MapFile{Data: data}
+		}
+	}
+	edit(t, site, pageList, `"lesson"`, `"workshop", "lesson"`)
+}
+
+func TestALevelsPageHasTheEnginesTaskAndFailure_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	site := copySite(t)
+	addWorkshop(t, site)
+	files, err := render(site, testAssets, sampleRepo())
+	if err != nil {
+		t.Fatal(err)
+	}
+	wants(t, string(files["en/workshop.html"]), "✕ power cut", `href="workshop-outbox.html"`)
+	wants(t, string(files["en/workshop-produce.html"]), "network.ack(batch, offset)",
+		"was acked, but is gone from the log", `href="workshop-dedup.html"`, `href="lesson.html"`)
+}
+
+func TestAMistakeInALevelIsReported_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	for _, tc := range []struct{ file, old, new, want string }{
+		{"content/workshop/produce.star", "log.sync()", "pass", "the solution does not hold"},
+		{enOutboxPage, "# Save it", "# Keep it", "want the engine's title"},
+		{enOutboxPage, ":::level", "Prose.\n\n:::level", "want only an h1, and :::level LESSON"},
+		{enOutboxPage, ":::level lesson", ":::level lost", `link to unknown page "lost"`},
+	} {
+		t.Run(tc.want, func(t *testing.T) {
+			site := copySite(t)
+			addWorkshop(t, site)
+			edit(t, site, tc.file, tc.old, tc.new)
+			_, err := render(site, testAssets, sampleRepo())
+			wants(t, fmt.Sprint(err), "site/"+tc.file+":", tc.want)
+		})
+	}
+}

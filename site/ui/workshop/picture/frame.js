@@ -1,0 +1,22 @@
+// The outline and the title that each service's card has.
+
+import { rightOf } from "../../stage/geometry.js";
+import { label, rect } from "../../stage/shapes.js";
+import { measure } from "../../stage/text.js";
+
+/** @import { Child } from "../../dom.js" */
+/** @import { Box } from "../../stage/geometry.js" */
+
+export const PADDING = 10;
+export const TITLE_HEIGHT = 28;
+
+/** @type {(card: { title: string, note?: string }, box: Box) => Child} */
+export function frameView({ title, note = "" }, box) {
+  const y = box.y + 16;
+  const room = box.w - 2 * PADDING - measure(title, 14, 700) - 6;
+  return [
+    rect(box, 12, "sheet", "hair"),
+    label(title, box.x + PADDING, y, { size: 14, weight: 700, anchor: "start" }),
+    label([note, ""], rightOf(box) - PADDING, y, { colour: "indigo", anchor: "end", max: room }),
+  ];
+}

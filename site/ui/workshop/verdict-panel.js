@@ -1,0 +1,164 @@
+// The card with the verdict: its words, the player, and the history or the debrief.
+
+import { button, stopButton } from "../controls.js";
+import { h } from "../dom.js";
+import { PACES } from "../player/pacing.js";
+import { Player } from "../player/player.js";
+import { icon } from "../stage/shapes.js";
+import { historyView } from "./history.js";
+import { WorkshopPicture } from "./picture/picture.js";
+import { firstFaultOf, storyOf } from "./story.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { Translate } from "../types.js" */
+/** @import { Shown, WorkshopSession } from "./session.js" */
+/** @import { Run } from "./types.js" */
+
+const VERDICT_ICONS = { holds: "ok", fails: "cross", invalid: "error", unfinished: "wait" };
+
+export class VerdictPanel {
+  #t;
+  #session;
+  #update;
+  #player;
+  /** @type {Shown | null} the verdict that the player has been given */
+  #loaded = null;
+  /** @type {Run | undefined} */
+  #run;
+
+  /**
+   * @param {Translate} t
+   * @param {WorkshopSession} session
+   * @param {() => void} update
+   * @param {() => void} onMove the playhead has moved
+   */
+  constructor(t, session, update, onMove) {
+    this.#t = t;
+    this.#session = session;
+    this.#update = update;
+    this.#player = new Player(t, { onMove });
+    this.#player.equip({ picture: new WorkshopPicture(t) });
+  }
+
+  /** The row at the playhead. */
+  get row() {
+    return this.#run?.rows[this.#player.playhead.count - 1];
+  }
+
+  /** Gives a new verdict to the player. A failure stops at its first fault. */
+  sync() {
+    const { shown } = this.#session;
+    if (shown === this.#loaded) return;
+    this.#loaded = shown;
+    this.#load(shown.run);
+    if (shown.report && shown.run) this.#player.moveTo(firstFaultOf(shown.run));
+  }
+
+  /** Plays the starting program without a fault, unless the reader has done something else. */
+  playOpening() {
+    const { playhead } = this.#player;
+    if (this.#session.shown.report || playhead.position > 0) return;
+    const end = playhead.beats.length;
+    if (window.matchMedia("(prefers-reduced-motion: reduce)").matches) this.#player.moveTo(end);
+    else this.#player.playTo(end, PACES.story);
+  }
+
+  pause() {
+    this.#player.pause();
+  }
+
+  /**
+   * @param {object} state
+   * @param {boolean} state.isStale the editor has another program than the verdict is about
+   * @param {boolean} state.wasSolved
+   */
+  view({ isStale, wasSolved }) {
+    const t = this.#t;
+    const { shown: { report }, controller } = this.#session;
+    const holds = report?.verdict === "holds";
+    const isGreyed = isStale || controller.isBusy;
+    return h("section", { "class": `card verdict task${isGreyed ? " is-stale" : ""}`,
+      "data-verdict": report?.verdict ?? "opening", "aria-label": t("workshop.verdict") },
+    h("div", { class: "verdict-head" }, this.#headView(isStale)),
+    this.#run && this.#playerView(),
+    holds ? this.#successView() : this.#historyView(),
+    !holds && wasSolved && h("details", { class: "debrief" },
+      h("summary", null, t("workshop.solved-before")), h("slot", { name: "debrief" })));
+  }
+
+  /** @param {Run | undefined} run */
+  #load(run) {
+    this.#run = run;
+    this.#player.pause();
+    if (run) this.#player.load(storyOf(run));
+  }
+
+  /**
+   * The words keep their place during a search, so that nothing moves.
+   * @param {boolean} isStale
+   */
+  #headView(isStale) {
+    const t = this.#t;
+    const { shown: { report, survival }, controller } = this.#session;
+    const isSurviving = survival && this.#run === survival;
+    const details = isSurviving
+      ? [t("workshop.survives", { faults: survival.faults.join(t("workshop.then")) })]
+      : report?.details ?? [t("workshop.opening.detail")];
+    return [
+      h("div", { class: controller.isBusy && "is-covered", role: "status" },
+        h("h2", null, report && icon(VERDICT_ICONS[report.verdict], 20),
+          h("span", null, report?.headline ?? t("workshop.opening"))),
+        h("p", null, details.join("\n")),
+        isStale && h("p", { class: "stale-note" }, t("workshop.stale"))),
+      controller.isBusy && this.#progressView(),
+    ];
+  }
+
+  #progressView() {
+    const t = this.#t;
+    const { progress, status, controller } = this.#session;
+    const text = progress ? t(`workshop.progress.${progress.faults}`, progress) : status;
+    const bar = progress ? { max: progress.total, value: String(progress.done) } : { key: "waiting" };
+    return h("div", { class: "searching" },
+      h("div", null, h("b", null, t("workshop.searching")),
+        h("label", null, text, h("progress", bar))),
+      stopButton(controller));
+  }
+
+  #playerView() {
+    const player = this.#player;
+    player.prepare({});
+    return player.box(player.surfaces.stage.view(), player.transport.view(null),
+      h("p", { "class": "spoken", "aria-live": "polite" }, !player.isPlaying && this.row?.text));
+  }
+
+  #historyView() {
+    const player = this.#player;
+    return this.#run && historyView(this.#t, this.#run.rows, player.playhead.count,
+      (count) => player.moveTo(count));
+  }
+
+  /** The debrief gives way to the history while the reader watches one. */
+  #successView() {
+    const t = this.#t;
+    const { run, survival } = this.#session.shown;
+    const isWatching = this.#run === survival || !this.#player.isAtEnd;
+    const toggle = () => {
+      this.#load(isWatching ? run : survival);
+      const end = this.#player.playhead.beats.length;
+      if (isWatching || !survival) this.#player.moveTo(end);
+      else {
+        this.#player.moveTo(firstFaultOf(survival) - 1);
+        this.#player.playTo(end);
+      }
+      this.#update();
+    };
+    return [isWatching && this.#historyView(),
+      h("div", { class: "debrief" },
+        !isWatching && h("slot", { name: "debrief" }),
+        (isWatching || survival)
+          && button(t(isWatching ? "workshop.to-debrief" : "workshop.survive"), toggle,
+            { class: "tool link" }),
+        h("slot", { name: "onward" }))];
+  }
+}
