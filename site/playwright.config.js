@@ -71,6 +71,7 @@ const IN_FIREFOX = [
 const WHOLE_IN_CI = [
   "run", "home", "preview", "embed", "offline", "update", "disk", "disk-single",
   "exercise", "guess", "guide", "incident", "on-call", "playground", "progress", "slider",
+  "workshop",
 ];
 
 /** @type {Record<string, RegExp[]>} the higher tiers have every test */

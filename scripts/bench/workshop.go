@@ -46,8 +46,12 @@ func (b *bench) workshop() ([]row, error) {
 		rows = append(rows, row{What: "the most memory for a solution",
 			Unit: "MiB", Values: all.memory[largest], Goal: 200})
 	}
+	sites, err := b.buildSites()
+	if err != nil {
+		return nil, err
+	}
 	var inBrowser []row
-	err = b.node(&inBrowser, nil, "bench-workshop.js", klog)
+	err = b.node(&inBrowser, []string{"DIST=" + sites[0]}, "bench-workshop.js")
 	return append(rows, inBrowser...), err
 }
 

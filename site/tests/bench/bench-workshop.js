@@ -1,59 +1,79 @@
-// node bench-workshop.js KLOG
-// Times the workshop's verdicts in Chromium, each as the first call of a new module in a new
-// browser. Prints the rows as JSON for scripts/bench.
+// DIST=SITE node bench-workshop.js
+// Times the workshop's pages in Chromium, each in a new browser. Prints the rows as JSON for
+// scripts/bench.
 
 import { chromium } from "@playwright/test";
 
 import { chromium as settings } from "../../playwright.config.js";
-import { compileJudge, startJudgeExpression, workshopPrograms } from "../support/workshop.js";
+import { LEVELS, openLevel, solutionOf } from "../support/level.js";
+import { serve } from "../support/server.js";
 
 const ROUNDS = 3;
+const KEYS = 20;
 
-const programs = workshopPrograms(process.argv[2]);
-const body = compileJudge();
+const site = await serve();
 
-/**
- * @param {{ level: string, source: string }} program
- * @returns {Promise<number>}
- */
-async function timeVerdict({ level, source }) {
+/** Opens a level, and waits until its engine has started but has played nothing. */
+async function inLevel(name, measure) {
   const browser = await chromium.launch(settings.launchOptions);
   try {
-    const page = await browser.newPage();
-    await page.route("**/", (route) => route.fulfill({ contentType: "text/html", body: "" }));
-    await page.route("**/judge.wasm", (route) => route.fulfill({ body }));
-    await page.goto("http://127.0.0.1/");
-    return await page.evaluate(`(async () => {
-      const bytes = await (await fetch("judge.wasm")).arrayBuffer();
-      const judge = await ${startJudgeExpression()}(bytes);
-      const start = performance.now();
-      await judge(${JSON.stringify(source)}, { level: "${level}" });
-      return performance.now() - start;
-    })()`);
+    const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
+    const level = await openLevel(page, `${site.url}en/workshop-${name}.html`);
+    const start = await level.editor.inputValue();
+    await level.judge("(", "invalid");
+    return await measure(level, start);
   } finally {
     await browser.close();
   }
 }
 
-/**
- * Finds the slowest level for the programs of one name, and measures that one again.
- * @param {string} name
- * @param {string} noun
- * @param {number} goal
- */
-async function slowest(name, noun, goal) {
+/** Returns the time from the press to the first frame with the verdict. */
+async function timeVerdict({ editor, button }, program) {
+  await editor.fill(program);
+  return button("workshop.judge").evaluate(async (pressed) => {
+    const start = performance.now();
+    pressed.click();
+    do await new Promise(requestAnimationFrame);
+    while (pressed.getRootNode().querySelector(".verdict.is-stale"));
+    return performance.now() - start;
+  });
+}
+
+/** Finds the slowest level for one kind of program, and measures that one again. */
+async function slowest(noun, programOf, goal) {
+  const time = (name) =>
+    inLevel(name, (level, start) => timeVerdict(level, programOf(name, start)));
   const timed = [];
-  for (const program of programs.filter((each) => each.name === name)) {
-    timed.push({ program, ms: await timeVerdict(program) });
-  }
-  const { program } = timed.sort((a, b) => b.ms - a.ms)[0];
+  for (const name of LEVELS) timed.push({ name, ms: await time(name) });
+  const [{ name }] = timed.sort((a, b) => b.ms - a.ms);
   const values = [];
-  while (values.length < ROUNDS) values.push(await timeVerdict(program));
-  const what = `the slowest ${noun} in Chromium (\`${program.level}\`)`;
-  return { what, unit: "ms", values, goal };
+  while (values.length < ROUNDS) values.push(await time(name));
+  return { what: `the slowest ${noun} in Chromium (\`${name}\`)`, unit: "ms", values, goal };
+}
+
+/** Returns the time from each key to its frame, for the keys that are typed during a search. */
+async function timeTyping({ editor, button, searching }) {
+  await editor.fill(solutionOf("points"));
+  await editor.evaluate((area) => {
+    globalThis.keyTimes = [];
+    area.addEventListener("keydown", async ({ timeStamp }) => {
+      await new Promise(requestAnimationFrame);
+      if (!area.getRootNode().querySelector(".searching")) return;
+      setTimeout(() => globalThis.keyTimes.push(performance.now() - timeStamp));
+    });
+  });
+  await button("workshop.judge").click();
+  await searching.waitFor();
+  await editor.pressSequentially("#".repeat(KEYS), { delay: 50 });
+  return editor.evaluate(() => globalThis.keyTimes);
 }
 
 console.log(JSON.stringify([
-  await slowest("start", "starting program", 1000),
-  await slowest("holds.solution", "solution", 8000),
+  await slowest("starting program", (_, start) => start, 1000),
+  // The page has no recording of this one.
+  await slowest("starting program with a comment added", (_, start) => `${start}#\n`, 1000),
+  await slowest("solution", solutionOf, 8000),
+  { what: "from a key to its frame, during a search", unit: "ms",
+    values: await inLevel("points", timeTyping) },
 ]));
+await site.close();

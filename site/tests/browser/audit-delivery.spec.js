@@ -43,10 +43,11 @@ test("four workers, one and none give the same answer, from one download",
     expect([...answers]).toEqual([expect.stringMatching(/^Yes/)]);
   });
 
-test("no other page loads the readers", async ({ page, site }) => {
+test("no other page but a level of the workshop loads the readers", async ({ page, site }) => {
   // Every page names that module for a saved course, which has no other.
   const loadsThem = ({ html }) => /(?<!data-saved-wasm=")assets\/audit\./.test(html);
-  expect(pages.filter(loadsThem).map(({ file }) => file).sort())
+  const files = pages.filter(loadsThem).map(({ file }) => file);
+  expect(files.filter((file) => !file.includes("workshop-")).sort())
     .toEqual(["check.html", "en/check.html"]);
 
   await page.goto(`${site.url}en/primer.html`);

@@ -98,6 +98,9 @@ test("pages come with the policy, and what is for everybody's pages without its 
     const asset = await ask(`/${wasm}`);
     assert.equal(asset.headers.get("cache-control"), "public, max-age=31536000, immutable");
     assert.equal(asset.headers.get("content-type"), "application/wasm");
+    for (const path of ["/workshop-outbox.html", "/en/workshop-outbox.html"]) {
+      assert.equal((await ask(path)).headers.get("content-security-policy"), POLICY);
+    }
     for (const path of ["/embed.html", "/embed/klog-demo.js"]) {
       const { headers } = await ask(path);
       assert.doesNotMatch(headers.get("content-security-policy") ?? "", /frame-ancestors/);

@@ -2,7 +2,9 @@
 
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
+import { runInThisContext } from "node:vm";
 
+import { Judge } from "../../ui/workshop/judge.js";
 import { compile, goRuntimeScript } from "./probe.js";
 
 const testdata = new URL("../../../engine/internal/workshop/testdata/", import.meta.url);
@@ -25,20 +27,18 @@ export function workshopPrograms(klog) {
   return programs;
 }
 
-export const compileJudge = () => compile("./wasm/audit", "on");
-
-/**
- * Returns an expression for a function that starts the module from its bytes. That resolves to a
- * function which returns the JSON of a verdict.
- */
-export const startJudgeExpression = () => `(async (bytes) => {
-  ${goRuntimeScript()}
-  const go = new Go();
-  const { instance } = await WebAssembly.instantiate(bytes, go.importObject);
-  await new Promise((ready) => {
-    globalThis.klog = { ready };
-    go.run(instance);
-  });
-  return async (source, request) =>
-    (await klog.workshop(new TextEncoder().encode(source), request)).json;
-})`;
+/** Returns the pages' judge for a level, on one instance of the module in this process. */
+export async function judgesInNode() {
+  const module = await runInThisContext(`(async (bytes) => {
+    ${goRuntimeScript()}
+    const go = new Go();
+    const { instance } = await WebAssembly.instantiate(bytes, go.importObject);
+    await new Promise((ready) => {
+      globalThis.klog = { ready };
+      go.run(instance);
+    });
+    return klog;
+  })`)(compile("./wasm/audit", "on"));
+  const engine = { start() {}, stop() {}, call: (name, args) => module[name](...args) };
+  return (level, lang) => new Judge({ level, lang }, () => ({ inOwnWorker: () => engine }), 1);
+}

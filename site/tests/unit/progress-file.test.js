@@ -145,10 +145,25 @@ test("the summary counts each page's work, and the pages that this copy lacks", 
   const work = mergeWork(workOf(learner(1)), workOf(learner(2)), "b1");
   assert.deepEqual(summarize([page, untouched], work), {
     lessons: { done: 1, all: 1 },
+    levels: { done: 0, all: 0 },
     incidents: { done: 0, all: 1 },
     unknownPages: 1,
     pages: [{ page, isSolved: true, hasElementWork: true, hints: 2, sawSolution: true, replays: 2,
       answers: { count: 2, right: 1 }, otherAnswers: { count: 2, right: 1 },
       texts: ["script 1", "script 2", "@a 1", "@a 2"] }],
   });
+});
+
+test("a merge keeps both sides' programs, and the summary shows them", async () => {
+  const [ours, theirs] = [fakeStorage(), fakeStorage()];
+  for (const [name, storage] of Object.entries({ our: ours, their: theirs })) {
+    workIn(storage).script.save(`${name} draft`);
+    workIn(storage).keepHeld(`${name} solution`);
+  }
+  await carry(theirs, ours);
+  const { script, held } = workIn(ours);
+  assert.deepEqual([script.text, held, script.others],
+    ["our draft", "our solution", ["their draft", "their solution"]]);
+  const { pages } = summarize([{ name: "page", kind: "level", rightAnswers: {} }], workOf(ours));
+  assert.deepEqual(pages[0].texts, ["our draft", "our solution", "their draft", "their solution"]);
 });

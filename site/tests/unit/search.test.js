@@ -39,6 +39,13 @@ for (const lang of ["en", "th"]) {
     }
   });
 
+  test(`${lang}: a pattern's name finds the workshop's level for it`, () => {
+    const levels = { "outbox": "outbox", "dual write": "outbox", "idempotent consumer": "points" };
+    for (const [query, level] of Object.entries(levels)) {
+      assert.ok(places(lang, query).slice(0, 3).includes(`workshop-${level}`), query);
+    }
+  });
+
   test(`${lang}: a subject that is not covered is named, however it is asked about`, () => {
     const subjects = {
       connect: ["Kafka Connect", "kafka-connect", "Debezium"],

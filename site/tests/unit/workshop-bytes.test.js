@@ -1,14 +1,13 @@
-// The workshop's judge gives the same bytes natively and in wasm.
+// The workshop's judge gives the same verdict natively and in the rounds that a page drives.
 
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { runInThisContext } from "node:vm";
 
 import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
-import { compileJudge, startJudgeExpression, workshopPrograms } from "../support/workshop.js";
+import { judgesInNode, workshopPrograms } from "../support/workshop.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 
@@ -25,7 +24,12 @@ const UNUSUAL = [
 ciTest("each program has the native verdict in wasm", async () => {
   const klog = join(makeFolder(), "klog");
   execFileSync("go", ["build", "-o", klog, "./scripts/klog"], { cwd: root });
-  const judge = await runInThisContext(startJudgeExpression())(compileJudge());
+  const judgeOf = await judgesInNode();
+  async function verdictOf(level, lang, source) {
+    const judge = judgeOf(level, lang);
+    const { report } = await judge.search(source, "", {}, () => {}).finally(() => judge.stop());
+    return report;
+  }
 
   const programs = [...workshopPrograms(klog), ...UNUSUAL];
   assert.ok(programs.length > 70);
@@ -33,7 +37,8 @@ ciTest("each program has the native verdict in wasm", async () => {
     const lang = index % 2 ? "th" : "en";
     const native = spawnSync(klog, ["workshop", level, "-", "--lang", lang, "--format", "json"],
       { input: source, encoding: "utf8" });
-    assert.equal(`${await judge(source, { level, lang })}\n`, native.stdout, `${level} ${name}`);
+    assert.deepEqual(await verdictOf(level, lang, source), JSON.parse(native.stdout),
+      `${level} ${name}`);
   }
-  assert.match(await judge("", { level: "none" }), /^\{"error":"unknown level/);
+  await assert.rejects(verdictOf("none", "en", ""), /unknown level/);
 });

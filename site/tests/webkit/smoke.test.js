@@ -7,6 +7,7 @@ import { built, host } from "../support/deploy.js";
 import { makeDisk } from "../support/disk.js";
 import { pageOf } from "../support/element.js";
 import { identical, sizes } from "../support/fixture.js";
+import { solutionOf } from "../support/level.js";
 import { pattern } from "../support/messages.js";
 import { PROBE_RESULTS, inlineProbe } from "../support/probe.js";
 import { startBrowser } from "./webdriver.js";
@@ -37,6 +38,13 @@ test("WebKitGTK", async (t) => {
     await browser.press("klog-playground", pattern("en", "cluster.window.steps"));
     await browser.press("klog-playground", pattern("en", "play.send"));
     await browser.expectText("klog-playground", ".sentence p", /^Broker A appends/);
+  });
+  await t.test("solves a level of the workshop", async () => {
+    await browser.goto(`${server.origin}/en/workshop-commit.html`);
+    const unindented = solutionOf("commit").replace(/^ +/gm, ""); // the editor indents by itself
+    await browser.type("klog-workshop", unindented);
+    await browser.press("klog-workshop", pattern("en", "workshop.judge"));
+    await browser.expectText("klog-workshop", "[data-verdict=holds] h2", /could not break/);
   });
   await t.test("runs offline", async () => {
     await browser.goto(`${server.origin}/en/`);

@@ -70,6 +70,12 @@ export async function startBrowser(t) {
       send("POST", "/execute/sync", { script: `return ${expression};`, args: [] }),
     press: async (scope, name) =>
       send("POST", `/element/${await findAtRest(scope, name)}/click`, {}),
+    /** Replaces the text of the first text area, by the keyboard. */
+    async type(scope, text) {
+      const area = await find(scope, "textarea", /(?:)/);
+      await send("POST", `/element/${area}/clear`, {});
+      await send("POST", `/element/${area}/value`, { text });
+    },
     expectText: find,
     expectStatus: (scope, text) => find(scope, "[role=status]", text),
   };

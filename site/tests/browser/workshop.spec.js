@@ -1,0 +1,177 @@
+// A reader repairs a level's program, and keeps that work.
+
+import { expect } from "@playwright/test";
+
+import { shareLink } from "../../ui/share-link.js";
+import { violations } from "../support/axe.js";
+import { download } from "../support/download.js";
+import { listen, saveData, test } from "../support/fixture.js";
+import { openLevel, solutionOf } from "../support/level.js";
+
+const PRODUCE = "en/workshop-produce.html";
+/** One call of a built-in function, which no count of steps interrupts. */
+const HANGS = "a = list(range(300000))\nprint([n in a for n in [-1] * 5000])\n";
+
+test("the starting program fails without an engine, and a row shows its line @smoke",
+  async ({ page, site }) => {
+    await saveData(page);
+    const { button, expectVerdict, rows, verdict } = await openLevel(page, site.url + PRODUCE);
+    await button("workshop.judge").click();
+    await expectVerdict("fails");
+    await expect(verdict.getByRole("heading")).toContainText("was acked, but is gone");
+    await expect(verdict.locator("[aria-current=step]")).toContainText(/^line 5log\.sync/);
+    await rows.first().click();
+    await expect(page.locator(".program-editor .current")).toHaveCSS("--line-number", "2");
+    expect(site.requests.filter((path) => path.includes(".wasm"))).toEqual([]);
+    expect(await violations(page)).toEqual([]);
+  });
+
+test("the keyboard alone solves a level @smoke @firefox", async ({ page, site }) => {
+  const said = listen(page);
+  const { editor, expectVerdict } = await openLevel(page, site.url + PRODUCE);
+  const press = async (...keys) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  const hasFocus = (locator) => locator.evaluate((element) => element.matches(":focus"));
+  while (!await hasFocus(editor)) await press("Tab");
+  await press("Control+End", "ArrowUp", "Alt+ArrowUp", "Control+Enter");
+  await expectVerdict("holds");
+  await expect(editor).toHaveValue(solutionOf("produce"));
+
+  await press("Shift+Tab");
+  await expect(editor).toHaveValue(/^log\.sync/m);
+  await press("Control+z");
+  await expect(editor).toHaveValue(solutionOf("produce"));
+  await press("Escape", "Tab");
+  await expect(editor).not.toBeFocused();
+  await expect(page.getByRole("link", { name: /^Next: / })).toBeVisible();
+  expect([said, await violations(page)]).toEqual([[], []]);
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 750 }, hasTouch: true, isMobile: true });
+
+  test("taps solve the first level", async ({ page, site }) => {
+    const { button, editor, expectVerdict, verdict } =
+      await openLevel(page, `${site.url}workshop-produce.html`, "th");
+    const numbers = page.locator(".program-editor pre").first();
+    const { width, height } = await numbers.boundingBox();
+    await numbers.tap({ position: { x: width / 2, y: height * 4.5 / 6 } }); // line 5 of 6
+    await button("workshop.move-up").tap();
+    await expect(editor).not.toBeFocused(); // which would open the phone's keyboard
+    await button("workshop.judge").tap();
+    await expectVerdict("holds");
+    await expect(verdict.getByRole("heading")).toBeInViewport();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  });
+});
+
+test("an edit makes the verdict stale, and an error marks its line", async ({ page, site }) => {
+  const { editor, judge, t, verdict } = await openLevel(page, site.url + PRODUCE);
+  await judge("x = 1\nif x is None: pass\n", "invalid");
+  await expect(page.locator(".program-editor")).toContainText("==");
+  await editor.pressSequentially("#");
+  await expect(verdict).toContainText(t("workshop.stale"));
+  await editor.press("Backspace");
+  await expect(verdict).not.toContainText(t("workshop.stale"));
+});
+
+test("the reader can type while a program hangs, and Stop ends it", async ({ page, site }) => {
+  const { button, editor, judge, searching } = await openLevel(page, site.url + PRODUCE);
+  await editor.fill(HANGS);
+  await button("workshop.judge").click();
+  await expect(searching).toContainText("without a fault");
+  await editor.pressSequentially("# typed");
+  await expect(editor).toHaveValue(`${HANGS}# typed`);
+  await button("run.stop").click();
+  await expect(searching).toBeHidden();
+  await judge(solutionOf("produce"), "holds");
+});
+
+test("a program that passes a limit loses only its run", async ({ page, site }) => {
+  await page.clock.install();
+  const { button, editor, expectVerdict, judge, searching, verdict } =
+    await openLevel(page, site.url + PRODUCE);
+  await judge("text = 'x'\nwhile True:\n    text += text\n", "unfinished");
+  await expect(verdict).toContainText("memory");
+
+  await editor.fill(HANGS);
+  await button("workshop.judge").click();
+  await expect(searching).toContainText("without a fault");
+  await page.clock.fastForward(16_000);
+  await expectVerdict("unfinished");
+  await expect(verdict).not.toContainText("memory");
+  await judge(solutionOf("produce"), "holds");
+});
+
+test("what a program writes stays text", async ({ page, site }) => {
+  const markup = "<u>tea</u>";
+  const { judge, rows, verdict } = await openLevel(page, `${site.url}en/workshop-points.html`);
+  await judge(`m = "${markup}"\nprint(m)\ndb.put(m, m, m)\nfail(m)\n`, "fails");
+  await expect(rows.first()).toContainText(markup);
+  await expect(verdict.locator("svg text", { hasText: markup }).first()).toBeVisible();
+  await expect(page.locator("klog-workshop u")).toHaveCount(0);
+});
+
+test("the solution follows two hints, and loses no program", async ({ page, site }) => {
+  const { button, editor, t } = await openLevel(page, site.url + PRODUCE);
+  await editor.fill("# mine\n");
+  const help = page.locator(".presses").getByRole("button").first();
+  for (const slot of ["hint-1", "hint-2", "solution"]) {
+    await expect(page.locator(`[slot=${slot}]`)).toBeHidden();
+    await help.click();
+    await expect(page.locator(`[slot=${slot}]`)).toBeVisible();
+  }
+  await button("workshop.use-solution").click();
+  await expect(editor).toHaveValue(solutionOf("produce"));
+  await page.getByText(t("workshop.others", { count: 1 })).click();
+  await button("play.others.open").click();
+  await expect(editor).toHaveValue("# mine\n");
+});
+
+test("the program, the last one that held and the tick travel in a progress file",
+  async ({ page, site }) => {
+    const { button, editor, judge, t } = await openLevel(page, site.url + PRODUCE);
+    await judge(solutionOf("produce"), "holds");
+    await editor.fill("# later\n");
+    const { name, data } = await download(button("progress.save"));
+    await page.evaluate(() => localStorage.clear());
+
+    await page.goto(`${site.url}en/workshop.html`);
+    const chooser = page.waitForEvent("filechooser");
+    await button("progress.load").click();
+    await (await chooser).setFiles({ name, mimeType: "text/plain", buffer: data });
+    await expect(page.getByText(t("progress.file.levels", { done: 1, all: 10 }))).toBeVisible();
+    await button("progress.file.merge").click();
+    await button("run.reload").click();
+    await page.locator(".levels a.is-solved").click();
+    await expect(editor).toHaveValue("# later\n");
+    await page.getByText(t("workshop.held")).click();
+    await button("play.others.open").click();
+    await expect(editor).toHaveValue(solutionOf("produce"));
+  });
+
+test("a link shows its program, and leaves the reader's work alone", async ({ page, site }) => {
+  const url = site.url + PRODUCE;
+  const { button, editor, expectVerdict, t } = await openLevel(page, url);
+  await editor.fill(solutionOf("produce"));
+  await button("play.share").click();
+  const link = await page.getByRole("textbox", { name: t("workshop.link") }).inputValue();
+  expect(link).toBe(shareLink(url, solutionOf("produce")));
+  await editor.fill("# mine\n");
+  const stored = () => page.evaluate(() => ({ ...localStorage }));
+  const before = await stored();
+
+  await page.goto("about:blank");
+  await page.goto(link);
+  await expect(editor).toHaveValue(solutionOf("produce"));
+  await button("workshop.judge").click();
+  await expectVerdict("holds");
+  expect(await stored()).toEqual(before);
+  await button("workshop.close-link").click();
+  await expect(editor).toHaveValue("# mine\n");
+
+  await page.goto(link.slice(0, -4));
+  await expect(page.getByText(t("play.broken-link"))).toBeVisible();
+  await expect(editor).toHaveValue("# mine\n");
+});
