@@ -220,13 +220,15 @@ test.describe("without scripts", () => {
   test("the header's menus reach every page, and fit the window",
     async ({ page, site, browserName }) => {
       test.skip(browserName === "firefox", "its driver cannot click without scripts");
-      const all = pages.filter(({ lang, path }) => lang === "th" && !path.startsWith("on-call-"))
+      const hasOwnList = /^(on-call|workshop)-/;
+      const all = pages.filter(({ lang, path }) => lang === "th" && !hasOwnList.test(path))
         .map(({ path }) => path || "index.html");
       const header = page.getByRole("banner");
       const links = header.locator("a[href$='.html']:not([hreflang]):visible");
-      for (const width of [320, 640, 1366]) {
+      for (const width of [320, 640, 736, 1366]) {
         await page.setViewportSize({ width, height: 768 });
         await page.goto(`${site.url}en/glossary.html`);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
         const reached = new Set();
         for (const opener of await header.locator("summary:visible").all()) {
           await opener.click();
