@@ -8,6 +8,7 @@ import { expect } from "@playwright/test";
 import { freePort } from "../support/free-port.js";
 
 const AT_REST_MS = 300;
+const ENTER_KEY = "\uE007";
 
 /** Waits until an assertion passes. */
 const eventually = (assertion) => expect(assertion).toPass({ timeout: 60_000 });
@@ -74,7 +75,7 @@ export async function startBrowser(t) {
     async type(scope, text) {
       const area = await find(scope, "textarea", /(?:)/);
       await send("POST", `/element/${area}/clear`, {});
-      await send("POST", `/element/${area}/value`, { text });
+      await send("POST", `/element/${area}/value`, { text: text.replaceAll("\n", ENTER_KEY) });
     },
     expectText: find,
     expectStatus: (scope, text) => find(scope, "[role=status]", text),
