@@ -181,7 +181,8 @@ func TestThePictureFollowsTheHistory(t *testing.T) {
 		{"points", outsideTransaction, "Sets the key", "database", "table seen 17=True?"},
 		{"points", outsideTransaction, "Commits the transaction", "database",
 			`table seen 17=True table points "gold"=30`},
-		{"points", outsideTransaction, "Commits offset", "program", "frozen position 3 running position 3"},
+		{"points", outsideTransaction, "Commits offset", "program",
+			"frozen position 3 running position 3"},
 		{"payment", "start", "twice", "bank", "charged [#17]! [#17 again]! [#12] [#14]"},
 		{"outbox", "start", "crashes", "shop", "new orders [#12] [#14] confirmed"},
 	} {

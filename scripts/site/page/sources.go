@@ -59,9 +59,9 @@ func Load(repo fs.FS) (*Sources, error) {
 	return s, nil
 }
 
-// Check plays what no page depends on: the scenarios, the solutions of the exercises and the levels,
-// each value of each slider and each choice of each incident. That takes longer than Load. Errors
-// are as for Load.
+// Check plays what no page depends on: the scenarios, the solutions of the exercises and the
+// levels, each value of each slider and each choice of each incident. That takes longer than Load.
+// Errors are as for Load.
 func (s *Sources) Check() error {
 	var errs source.Errors
 	preset.Check(s.presets, s.scenarios, &errs)

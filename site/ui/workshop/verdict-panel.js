@@ -118,7 +118,8 @@ export class VerdictPanel {
     const t = this.#t;
     const { progress, status, controller } = this.#session;
     const text = progress ? t(`workshop.progress.${progress.faults}`, progress) : status;
-    const bar = progress ? { max: progress.total, value: String(progress.done) } : { key: "waiting" };
+    const bar = progress ? { max: progress.total, value: String(progress.done) }
+      : { key: "waiting" };
     return h("div", { class: "searching" },
       h("div", null, h("b", null, t("workshop.searching")),
         h("label", null, text, h("progress", bar))),

@@ -8,7 +8,8 @@ var deadLetter = &Level{
 	Task: message{
 		"Four orders are waiting in a topic, and order 12 cannot be cooked. " +
 			"Such orders belong in a dead-letter topic, where somebody will look at them later.",
-		"มีสี่ order รออยู่ใน topic แต่ครัวทำ order 12 ไม่ได้ order แบบนี้ต้องแยกไปไว้ใน dead-letter topic ให้คนมาดูทีหลัง",
+		"มีสี่ order รออยู่ใน topic แต่ครัวทำ order 12 ไม่ได้ order แบบนี้ต้องแยกไปไว้ใน " +
+			"dead-letter topic ให้คนมาดูทีหลัง",
 	},
 	Goal: message{
 		`Send order 12, and no other, to the topic "orders-dlt". Cook the others.`,

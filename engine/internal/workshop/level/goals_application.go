@@ -71,7 +71,8 @@ func (c *checker) reportMissing(order world.Order, headline string) {
 		order, commit)
 }
 
-// commitPast returns the commit since which an order cannot come again, and the order's last offset.
+// commitPast returns the commit since which an order cannot come again, and the offset of the
+// order's last record.
 func (c *checker) commitPast(order world.Order) (since world.Commit, offset int64) {
 	for _, r := range c.Kafka.Topic(world.OrdersTopic).Records {
 		if r.Order == order {
