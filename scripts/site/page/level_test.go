@@ -45,7 +45,7 @@ func TestALevelsPageHasTheEnginesTaskAndFailure_CI(t *testing.T) {
 	}
 	wants(t, string(files["en/workshop.html"]), "✕ power cut", `href="workshop-outbox.html"`)
 	wants(t, string(files["en/workshop-produce.html"]), "network.ack(batch, offset)",
-		"was acked, but is gone from the log", `href="workshop-dedup.html"`, `href="lesson.html"`)
+		`href="lesson.html"`, "was acked, but is gone from the log", `href="workshop-dedup.html"`)
 }
 
 func TestAMistakeInALevelIsReported_CI(t *testing.T) {
