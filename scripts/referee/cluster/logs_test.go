@@ -13,6 +13,14 @@ import (
 )
 
 // This file compares the warnings and errors of our client libraries with Java's recorded ones.
+// It compares the client, the level and any error that Java names. It ignores counts, times, INFO
+// lines and the application's lines. It needs no Java:
+//
+//	TEST_TIER=ci go test ./scripts/referee/cluster -run WarnAsJava
+//
+// In every script and incident, it fails if we log a kind of line that Java logged in no recorded
+// attempt, unless onlyInOurs gives a reason. In the incidents and the log-* scripts, it also fails
+// if Java logged a kind that we lack, unless onlyInJava gives a reason.
 
 // sentenceOf has a part of our sentence for each place in Java 4.1.0 that logs the same event.
 var sentenceOf = map[string]string{

@@ -9,7 +9,7 @@ import (
 	"kaenlog/engine/trace"
 )
 
-// Series identifies one line of a chart. site/docs/evidence.md lists the charts.
+// Series identifies one line of a chart. site/docs/kafka-mode.md lists the charts.
 type Series struct {
 	Chart string
 	Line  string // a group, a partition or a broker; "" if the chart has only one line
