@@ -121,7 +121,7 @@ type Visitor interface {
 // DetailVisitor is an optional interface of a Visitor.
 type DetailVisitor interface {
 	// Detail reports an entry of a file that holds no batches, or a range of batches or offsets.
-	// The kinds and their fields are those of the JSON items in site/docs/cli.md.
+	// The kinds and their fields are those of the JSON items in site/docs/repair.md.
 	Detail(kind, file string, fields ...Field)
 }
 

@@ -28,7 +28,7 @@ func (c *Config) AddFault(rule string) error {
 //
 // where API is Kafka's name of a request; ACTION is drop-request, drop-response, delay=TIME or
 // error=NAME; and WHEN is once, always (the default), or any of after=N, every=N and times=N, as in
-// "Produce,topic=orders,error=NOT_LEADER_OR_FOLLOWER,every=3". site/docs/faults.md has the details.
+// "Produce,topic=orders,error=NOT_LEADER_OR_FOLLOWER,every=3". site/docs/serve.md has the details.
 //
 // Errors: an invalid rule.
 //

@@ -1,5 +1,5 @@
 // Package kafkatest runs the broker of klog serve inside a Go test, for real Kafka clients to
-// connect to. site/docs/faults.md has a complete test.
+// connect to. site/docs/serve.md has a complete test.
 package kafkatest
 
 import (

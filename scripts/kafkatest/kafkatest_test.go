@@ -19,9 +19,9 @@ func TestTheManualShowsTheExample(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, afterPackage, _ := strings.Cut(string(example), "\n")
-	page, err := os.ReadFile("../../site/docs/faults.md")
+	page, err := os.ReadFile("../../site/docs/serve.md")
 	if !strings.Contains(string(page), "```go\npackage orders_test\n"+afterPackage+"```\n") {
-		t.Errorf("copy example_test.go to site/docs/faults.md, as package orders_test (%v)", err)
+		t.Errorf("copy example_test.go to site/docs/serve.md, as package orders_test (%v)", err)
 	}
 }
 

@@ -104,7 +104,13 @@ var (
 // that one. Each text block must be part of what they or the broker print; "…" matches anything.
 func TestClientsPrintWhatTheChaptersAndTheManualShow(t *testing.T) {
 	needClients(t)
-	for _, page := range []string{"site/docs/serve.md", "site/docs/faults.md",
+	for _, heading := range []string{"## Watch a retry", "## Faults"} {
+		t.Run(heading, func(t *testing.T) {
+			t.Parallel()
+			followSection(t, manualSection(t, "serve.md", heading))
+		})
+	}
+	for _, page := range []string{
 		"site/content/en/03-produce.md", "site/content/th/03-produce.md",
 		"site/content/en/07-idem.md", "site/content/th/07-idem.md"} {
 		t.Run(page, func(t *testing.T) {

@@ -10,12 +10,24 @@ import (
 )
 
 func TestManualTables(t *testing.T) {
-	doctable.Check(t, "cli.md", "commands", helpTable(t, "command", "--help"))
+	doctable.Check(t, "demos.md", "commands", helpTable(t, "command", "--help"))
 	for command, page := range map[string]string{
-		"dump": "cli.md", "recover": "cli.md", "play": "scenario-running.md",
-		"serve": "serve.md", "serve-http": "http.md", "audit": "audit.md", "workshop": "workshop.md",
+		"dump": "repair.md", "recover": "repair.md", "play": "scenario-reference.md",
+		"serve": "serve.md", "serve-http": "json.md", "audit": "audit.md", "workshop": "workshop.md",
 	} {
 		doctable.Check(t, page, command, helpTable(t, "flag", command, "--help"))
+	}
+}
+
+func TestTheManualListsTheFlagsOfTheDemos(t *testing.T) {
+	table := manualSection(t, "demos.md", "## Flags of the demos")
+	flag := regexp.MustCompile("`--.*?`")
+	for _, demo := range []string{"produce-demo", "idem-demo", "recovery-demo"} {
+		for _, name := range flag.FindAllString(helpTable(t, "flag", demo, "--help"), -1) {
+			if !strings.Contains(table, "| "+name+" |") {
+				t.Errorf("demos.md does not list %s of %s", name, demo)
+			}
+		}
 	}
 }
 

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -12,11 +11,8 @@ import (
 func TestClientsPrintTheManualsTransaction(t *testing.T) {
 	needClients(t)
 	t.Parallel()
-	page, err := os.ReadFile("../../site/docs/transactions.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	blocks := regexp.MustCompile("(?s)```\\w+\n(.*?)```").FindAllStringSubmatch(string(page), 4)
+	section := manualSection(t, "serve.md", "### Watch a transaction")
+	blocks := regexp.MustCompile("(?s)```\\w+\n(.*?)```").FindAllStringSubmatch(section, 4)
 	script, printed, narrated := blocks[1][1], blocks[2][1], blocks[3][1]
 	b := serveBroker(t)
 	out, errs, err := b.shell(t, script)

@@ -1,5 +1,5 @@
 // Package fault parses, matches and counts the rules of klog serve --fault and of a scenario's
-// fault command. Each driver carries out their actions. site/docs/faults.md has the semantics.
+// fault command. Each driver carries out their actions. site/docs/serve.md has the semantics.
 package fault
 
 import (

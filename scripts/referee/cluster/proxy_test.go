@@ -42,7 +42,7 @@ func (x *proxy) nameOf(clientID string) string {
 	return x.clients[clientID]
 }
 
-// rule is a fault rule, as in site/docs/faults.md.
+// rule is a fault rule, as in site/docs/serve.md.
 type rule struct {
 	api, client               string
 	dropRequest, dropResponse bool

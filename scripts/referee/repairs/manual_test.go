@@ -62,7 +62,7 @@ var rows = []row{
 }
 
 func readManual(t *testing.T) string {
-	page, err := os.ReadFile("../../../site/docs/cli.md")
+	page, err := os.ReadFile("../../../site/docs/repair.md")
 	must(t, err)
 	_, section, _ := strings.Cut(string(page), "## My broker does not start")
 	section, _, _ = strings.Cut(section, "\n#")
@@ -76,7 +76,7 @@ func TestTheManualHasTheRowsThatTheSuiteFollows(t *testing.T) {
 	if !slices.EqualFunc(lines, rows, func(line string, r row) bool {
 		return strings.HasPrefix(strings.TrimSpace(line), "| "+r.label)
 	}) {
-		t.Errorf("rows does not match the table in cli.md:\n%s", table)
+		t.Errorf("rows does not match the table in repair.md:\n%s", table)
 	}
 }
 
