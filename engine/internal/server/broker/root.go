@@ -130,7 +130,7 @@ func (b *Broker) load(counts map[string]int64) error {
 // would then apply to topics that were to keep their records.
 func badTopicsFile(err error) error {
 	return fmt.Errorf("%s: %w; it has the topics' own settings, so correct it or restore it from a "+
-		"backup; site/docs/serve.md says how to rebuild it", kafkafmt.TopicsFile, err)
+		`backup; the manual's page "Test broker" says how to rebuild it`, kafkafmt.TopicsFile, err)
 }
 
 // checkWritable creates and removes a file. A full disk passes, since retention may free it.
