@@ -14,7 +14,7 @@ type Run struct {
 	Sections []Section     // in the order in which they are printed
 	Events   []trace.Entry // what the engine and the demo's producer did, in order
 	Bytes    Bytes         // what pictures show of the produce demo; no part of what is printed
-	Story    []byte        // with Options.Story: the JSON of site/docs/step-json.md, by section
+	Story    []byte        // with Options.Story: the JSON of site/docs/json.md, by section
 }
 
 // Bytes are what the produce demo put on the wire and found in its file. Nobody writes to them.

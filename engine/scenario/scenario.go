@@ -32,7 +32,7 @@ type Options struct {
 	MaxBytes int64 // a lower limit for the log and the output; 0 is MaxBytes
 
 	// Story adds messages, state and answers to Session.JSON, and enables Session.Mermaid. It has a
-	// limit of MaxBytes to itself. site/docs/step-json.md describes it.
+	// limit of MaxBytes to itself. site/docs/json.md describes it.
 	Story bool
 
 	// Goal is commands that must run without an error after the script. Session.JSON says whether

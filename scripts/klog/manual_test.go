@@ -25,9 +25,9 @@ var curlBlock = regexp.MustCompile("(?s)```console\n(\\$ curl .*?)```\n")
 // buildOf finds the build in an entity tag: another at each change of the program.
 var buildOf = regexp.MustCompile(`"[0-9a-f]{10,12}-`)
 
-// What http.md shows of the server is what it prints. UPDATE_GOLDEN=1 writes it anew.
+// What json.md shows of the server is what it prints. UPDATE_GOLDEN=1 writes it anew.
 func TestTheManualShowsWhatTheServerPrints(t *testing.T) {
-	manual, err := filepath.Abs("../../site/docs/http.md")
+	manual, err := filepath.Abs("../../site/docs/json.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +37,7 @@ func TestTheManualShowsWhatTheServerPrints(t *testing.T) {
 	}
 	at := curlBlock.FindSubmatchIndex(data)
 	if at == nil {
-		t.Fatal("http.md has no block of requests")
+		t.Fatal("json.md has no block of requests")
 	}
 	t.Chdir(t.TempDir())
 	made := cli.Run([]string{"produce-demo", "--dir", "data/orders-0"}, cli.Env{Place: place})
@@ -56,24 +56,24 @@ func TestTheManualShowsWhatTheServerPrints(t *testing.T) {
 		}
 	}
 	if commands < 6 {
-		t.Errorf("http.md has %d requests: one for each route, and an error", commands)
+		t.Errorf("json.md has %d requests: one for each route, and an error", commands)
 	}
 	plain := func(text string) string { return buildOf.ReplaceAllString(text, `"BUILD-`) }
 	if plain(want.String()) == plain(string(data[at[2]:at[3]])) {
 		return
 	}
 	if os.Getenv("UPDATE_GOLDEN") != "1" || os.Getenv("CI") != "" {
-		t.Fatalf("http.md does not show what is printed; UPDATE_GOLDEN=1 writes this:\n%s",
+		t.Fatalf("json.md does not show what is printed; UPDATE_GOLDEN=1 writes this:\n%s",
 			want.String())
 	}
 	data = append(append(bytes.Clone(data[:at[2]]), want.String()...), data[at[3]:]...)
 	if err := os.WriteFile(manual, data, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	t.Error("http.md was updated: look at the difference, then run without UPDATE_GOLDEN")
+	t.Error("json.md was updated: look at the difference, then run without UPDATE_GOLDEN")
 }
 
-// asked does what a line with curl says, of as much of curl, head and grep as http.md uses.
+// asked does what a line with curl says, of as much of curl, head and grep as json.md uses.
 func asked(t *testing.T, origin, line string) string {
 	t.Helper()
 	first, rest, _ := strings.Cut(line, " | ")

@@ -646,7 +646,7 @@ export interface PlayStep {
   /** This step's part of the transcript. */
   text: string;
   nowMs: Integer;
-  /** The trace events. "Running scenarios" lists their types and fields. */
+  /** The trace events. The manual's "JSON and HTTP" lists their types and fields. */
   events: Event[];
   /** The state of each broker. It is empty for `config`. */
   brokers: PlayBroker[];
@@ -1184,7 +1184,7 @@ export interface StoryEvent {
   /** A sequence number that starts at 1 and continues across steps. */
   id: number;
   timeMs: Integer;
-  /** The event type. The "Step JSON" page of the manual lists the kinds. */
+  /** The event type. The "JSON and HTTP" page of the manual lists the kinds. */
   kind: string;
   /** The id of the sending or acting actor; null for the clock, the controller and the like. */
   from: string | null;

@@ -34,7 +34,7 @@ type shopOrder struct {
 	Tint int
 }
 
-// storyChange has the fields of the story's tables that a shop needs: see site/docs/step-json.md.
+// storyChange has the fields of the story's tables that a shop needs: see site/docs/json.md.
 type storyChange struct {
 	Table, ID string
 	Set       struct {

@@ -58,8 +58,9 @@ test("what each release stored survives a save, and a load under another path", 
 });
 
 test("the manual's file of version 1 opens", async () => {
-  const manual = readFileSync(new URL("../../docs/progress.md", import.meta.url), "utf8");
-  const { work } = await readFile(new Blob([/```json\n([^]*?)```/.exec(manual)[1]]));
+  const manual = readFileSync(new URL("../../docs/json.md", import.meta.url), "utf8");
+  const [, example] = /\n## The progress file\n[^]*?```json\n([^]*?)```/.exec(manual);
+  const { work } = await readFile(new Blob([example]));
   assert.deepEqual(work.progress.solved, ["primer"]);
 });
 

@@ -1,4 +1,4 @@
-// The progress file. site/docs/progress.md describes its format.
+// The progress file. site/docs/json.md describes its format.
 
 import { checksum } from "../checksum.js";
 import { parseElementKey } from "./course-work.js";

@@ -221,17 +221,20 @@ func checkStory(t *testing.T, next func(*Session) string) storytest.Story {
 // checkDocumented looks for a story's kinds, tables and fields in the manual.
 func checkDocumented(t *testing.T, told storytest.Story, manual string) {
 	t.Helper()
+	// Earlier sections use some of the same names for other things.
+	_, manual, _ = strings.Cut(manual, "\n## The story\n")
 	for _, e := range append(slices.Concat(told.Steps...), storytest.Event{Kind: "setup",
 		Changes: told.Setup}) {
 		if !strings.Contains(manual, "`"+e.Kind+"`") {
-			t.Fatalf("step-json.md lacks the kind %s", e.Kind)
+			t.Fatalf("json.md lacks the kind %s", e.Kind)
 		}
 		for _, c := range e.Changes {
-			_, row, _ := strings.Cut(manual[strings.Index(manual, "## State"):], "\n| `"+c.Table+"` |")
+			_, tables, _ := strings.Cut(manual, "\n### State tables\n")
+			_, row, _ := strings.Cut(tables, "\n| `"+c.Table+"` |")
 			row, _, _ = strings.Cut(row, "\n")
 			for field := range c.Set {
 				if !strings.Contains(row, "`"+field+"`") {
-					t.Fatalf("step-json.md lacks the field %s of %s", field, c.Table)
+					t.Fatalf("json.md lacks the field %s of %s", field, c.Table)
 				}
 			}
 		}
@@ -261,7 +264,7 @@ func (want *truth) check(state storytest.State) error {
 func TestTheStoryOfEachCourseScenarioAddsUpToTheFiles_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	names, _ := filepath.Glob("../../../../site/content/scenarios/*.klog")
-	manual, err := os.ReadFile("../../../../site/docs/step-json.md")
+	manual, err := os.ReadFile("../../../../site/docs/json.md")
 	if len(names) == 0 || err != nil {
 		t.Fatal("no scenarios, or no manual:", err)
 	}

@@ -16,7 +16,7 @@ import (
 // Item is a piece of news.
 type Item struct {
 	TimeMs     int64
-	Kind       string      // see site/docs/step-json.md
+	Kind       string      // see site/docs/json.md
 	Actor      event.Actor // whom it is about; zero for the controller and the network
 	Partitions []*model.Partition
 	Records    []*model.Record

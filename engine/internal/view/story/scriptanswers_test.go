@@ -195,7 +195,7 @@ func TestMermaidNamesThePartitionIfThereAreSeveral(t *testing.T) {
 }
 
 func TestTheManualHasTheRealExample(t *testing.T) {
-	page, err := os.ReadFile("../../../../site/docs/step-json.md")
+	page, err := os.ReadFile("../../../../site/docs/json.md")
 	if err != nil {
 		t.Fatal(err)
 	}
