@@ -10,8 +10,6 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
-
-	"kaenlog/scripts/doctable"
 )
 
 // exception corrects a wrong result of a release. Its file is a txtar archive whose comment is the
@@ -134,23 +132,4 @@ func TestAnExceptionFailsOnceTheOldResultIsBack(t *testing.T) {
 			t.Errorf("with %s: got %q, want %q", features, got, want)
 		}
 	}
-}
-
-func TestManualTables(t *testing.T) {
-	table := doctable.Table{{"exception", "release records that it amends", "reason"}}
-	for _, e := range readExceptions(t) {
-		var records []string
-		for _, p := range e.patches {
-			if _, err := os.Stat("testdata/" + p.Name); err != nil || !correctable.MatchString(p.Name) {
-				t.Errorf("exception %s: %s is not a record of results", e.name, p.Name)
-			}
-			records = append(records, p.Name)
-		}
-		if e.reason == "" || strings.Contains(e.reason, "@@") {
-			t.Errorf("exception %s needs a reason, and -- RECORD -- above each diff", e.name)
-		}
-		table.Add(fmt.Sprintf("[%s](../../scripts/compat/testdata/exceptions/%s)",
-			strings.TrimSuffix(e.name, ".txtar"), e.name), doctable.Code(records...), e.reason)
-	}
-	doctable.Check(t, "compatibility.md", "exceptions", table.String())
 }

@@ -81,7 +81,7 @@ func requireEqual(t *testing.T, path string, got []byte) {
 		_, hunks, _ := bytes.Cut(diff.Diff("record", []byte(want), "today", got), []byte("+++ today\n"))
 		fmt.Printf("-- %s --\n%s", recordName(path), hunks) // t.Log would indent it
 		t.Errorf("%s differs as printed above. If that corrects a wrong result, add an exception as "+
-			"site/docs/compatibility.md describes.", path)
+			"scripts/compat/README.md describes.", path)
 	}
 }
 

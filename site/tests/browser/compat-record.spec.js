@@ -1,4 +1,4 @@
-// Writes the records that compat.spec.js reads. See site/docs/compatibility.md.
+// Writes the records that compat.spec.js reads. See scripts/compat/README.md.
 
 import { expect } from "@playwright/test";
 

@@ -1,5 +1,5 @@
 // What was released of the site and the npm package is still in the build. Each folder in
-// fixtures/ records what one release added, and is never edited. See site/docs/compatibility.md.
+// fixtures/ records what one release added, and is never edited. See scripts/compat/README.md.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
