@@ -17,7 +17,8 @@ async function guide(page, site, lang) {
     expect(found, `code with ${piece}`).toHaveLength(1);
     return found[0].replaceAll("https://example.org/kaen-log/", site.url).trim();
   };
-  const files = await page.locator("table").first().locator("a[download]")
+  const folder = page.locator("table", { has: page.locator('a[href*="klog-worker"]') });
+  const files = await folder.locator("a[download]")
     .evaluateAll((links) => links.map(({ href }) => href));
   return { code, files };
 }
@@ -45,9 +46,10 @@ for (const lang of ["th", "en"]) {
     add("style.css", code("::part(run)"));
     add("mine.js", `${code("// mine.js")}\ndocument.title = demo.state;`);
     const script = code('src="kaen-log/');
+    const presetTag = code('preset="retry"').split("\n").at(-1); // without its script tag
     const seen = await watch(page, mine.url);
     await page.goto(add("index.html", pageWith(lang, '<link rel="stylesheet" href="style.css">',
-      script, code('preset="retry"'), code("--idempotent"), code('slot="goal"'),
+      script, presetTag, code("--idempotent"), code('id="duplicate"'),
       code('setup="producer till"'), code("<klog-demo "))));
 
     const [preset, own, exercise, guided] = [0, 1, 2, 3].map((at) => playgroundOn(page, lang, at));
@@ -76,6 +78,16 @@ for (const lang of ["th", "en"]) {
     await expect(page).toHaveTitle("own");
   });
 }
+
+test("the guide's first example needs only one file", async ({ page, site, other: mine }) => {
+  const { code } = await guide(page, site, "en");
+  put(mine, "klog-demo.all.js", bytesOf("klog-demo.all.js"));
+  await page.goto(put(mine, "lesson.html", code('preset="retry"')));
+  const { press, toEnd, cells } = playgroundOn(page, "en");
+  await press("drop-ack");
+  await toEnd();
+  await expect(cells).toHaveAccessibleName(/^tea/);
+});
 
 test("another origin, one file and an iframe work as the guide says",
   async ({ page, site, other: mine }) => {

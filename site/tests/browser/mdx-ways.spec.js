@@ -8,13 +8,14 @@ import { h } from "../../ui/dom.js";
 import { elementCode } from "../../ui/embed-this/code.js";
 import { readLesson, textOf } from "../../ui/source/lesson.js";
 import { markupOf } from "../../ui/source/source.js";
+import { EXAMPLE as INCIDENT } from "../support/incident.js";
 import { ACCEPTED, REFUSED } from "../support/mdx-cases.js";
 import { playgroundOf } from "../support/playground.js";
 import { copied, installGenerators, markdown, tool } from "../support/ways.js";
 import { test } from "../support/ways-hosts.js";
 
-const GUIDES = ["content/en/authors.md", "content/th/authors.md", "docs/embedding.md",
-  "docs/presenting.md", "embed/README.md", "../README.md", "../README.th.md"];
+const GUIDES = ["content/en/authors.md", "content/th/authors.md", "docs/exercises.md",
+  "docs/slides.md", "embed/README.md", "../README.md", "../README.th.md"];
 
 async function renderMDX(page) {
   const { evaluate } = await import(tool("@mdx-js/mdx/index.js"));
@@ -55,7 +56,8 @@ test.describe("MDX @generator", () => {
     test(`each example in ${guide} is the same lesson in MDX as in HTML`, async ({ page }) => {
       const text = readFileSync(new URL(`../../${guide}`, import.meta.url), "utf8");
       const examples = [...text.matchAll(/^```\w*\n([^]*?)^```/gm)].map(([, code]) => code)
-        .filter((code) => /^\s*</.test(code));
+        .filter((code) => /^\s*</.test(code))
+        .filter((code) => code !== INCIDENT); // the manual says that it needs a change for MDX
       expect(examples.length).toBeGreaterThan(0);
       for (const example of examples) {
         const html = await renderMDX(example);

@@ -2,6 +2,6 @@
 
 import { readFileSync } from "node:fs";
 
-const manual = readFileSync(new URL("../../docs/incidents.md", import.meta.url), "utf8");
+const manual = readFileSync(new URL("../../docs/exercises.md", import.meta.url), "utf8");
 
-export const EXAMPLE = /```html\n([^]*?)```/.exec(manual)[1];
+export const EXAMPLE = /^## Incidents\n[^]*?```html\n([^]*?)```/m.exec(manual)[1];

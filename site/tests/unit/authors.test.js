@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { dist } from "../support/dist.js";
+import { EXAMPLE as INCIDENT } from "../support/incident.js";
 import { text } from "../support/messages.js";
 import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
@@ -42,16 +43,18 @@ for (const lang of ["th", "en"]) {
 }
 
 ciTest("the lessons in the guides pass kaen-log check, pasted into Markdown and MDX", () => {
-  const guides = ["en/authors.md", "th/authors.md", "../docs/embedding.md", "../embed/README.md"];
+  const guides = ["en/authors.md", "th/authors.md", "../docs/exercises.md", "../embed/README.md"];
   const folder = makeFolder();
   const files = guides.flatMap((path, index) => {
     const lessons = read(path).match(/^<klog-playground[^]+?(<\/klog-playground>|\/>)/gm)
-      .filter((lesson) => lesson.includes("slot="));
+      .filter((lesson) => lesson.includes("slot="))
+      .filter((lesson) => lesson !== INCIDENT.trim()); // not for MDX; see incident-command.test.js
     const pages = ["md", "mdx"].map((ending) => join(folder, `${index}.${ending}`));
     for (const page of pages) writeFileSync(page, lessons.join("\n\n"));
     return pages;
   });
   const { stdout, stderr } = spawnSync(process.execPath,
     [join(dist, "embed/klog-cli.mjs"), "check", ...files], { encoding: "utf8" });
-  assert.equal(stdout + stderr, "checked 36 playgrounds: 0 errors, 0 warnings\n");
+  const report = (stdout + stderr).replace(/^.*: note: .* solves the incident\n/gm, "");
+  assert.equal(report, "checked 28 playgrounds, 4 incidents: 0 errors, 0 warnings\n");
 });

@@ -2,7 +2,7 @@
 // a goal, and changes that the reader may make to the script's named lines. No answer is stored. A
 // change solves the incident if the changed script meets the goal.
 //
-// site/docs/incidents.md describes incidents for authors.
+// site/docs/exercises.md describes incidents for authors.
 package incident
 
 import (
