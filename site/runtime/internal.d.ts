@@ -111,7 +111,6 @@ export interface Exports {
   /** read returns a file's bytes, or why it cannot; so this call cannot go to a worker */
   playLine(words: string[], read: (path: string) => Uint8Array | string): Promise<RawAnswer>;
   inspect(bytes: Uint8Array, options: object): Promise<RawAnswer>;
-  draw(name: string, options: object): Promise<RawAnswer>;
   experiment(name: string, options: object): Promise<RawAnswer>;
   version: string;
   ready?: () => void;

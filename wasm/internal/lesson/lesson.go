@@ -20,7 +20,6 @@
 //	klog.files(bytes)              -> Promise<{json: string, bytes: Uint8Array}>
 //	klog.check(exercise)           -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.playLine(words, read)     -> as run: "klog play", for the package's command
-//	klog.draw(name, options)       -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.version                   -> string
 //
