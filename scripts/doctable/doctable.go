@@ -1,5 +1,5 @@
-// Package doctable keeps the generated tables in site/docs up to date. Only tests import it. It is
-// not under scripts/internal because some of those tests are in the engine.
+// Package doctable keeps the generated tables in the documentation up to date. Only tests import
+// it. It is not under scripts/internal because some of those tests are in the engine.
 package doctable
 
 import (
@@ -13,7 +13,8 @@ import (
 )
 
 // Check fails unless a page has text between "<!-- generated: NAME -->" and "<!-- end -->". With
-// UPDATE_GOLDEN=1, outside CI, it also writes the text there.
+// UPDATE_GOLDEN=1, outside CI, it also writes the text there. page is the name of a file in
+// site/docs or, if it contains a slash, a path from the repository's root.
 func Check(t *testing.T, page, name, text string) {
 	t.Helper()
 	root, err := tree.Root()
@@ -21,6 +22,9 @@ func Check(t *testing.T, page, name, text string) {
 		t.Fatal(err)
 	}
 	file := filepath.Join(root, "site", "docs", page)
+	if strings.Contains(page, "/") {
+		file = filepath.Join(root, filepath.FromSlash(page))
+	}
 	data, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -1,5 +1,5 @@
 // Package referee lets a real Kafka judge kaen-log. Each package below it is a suite of tests that
-// gives both the same input and compares their answers.
+// gives both the same input and compares their answers. README.md describes the suites.
 //
 // Kafka's answers are committed as recordings, which `make test` compares with. `make test-kafka`
 // sets REAL_KAFKA=1, which asks a running Kafka and checks the recordings too. With UPDATE_GOLDEN=1

@@ -50,8 +50,8 @@ func (s *Suite) Compare(t testing.TB, name string, kafka, ours recording.Facts) 
 func (s *Suite) Report(t testing.TB, name string, diffs []Diff) {
 	t.Helper()
 	if unlisted := slices.DeleteFunc(diffs, s.keeps); len(unlisted) > 0 {
-		t.Errorf("%s differs from Kafka: fix it, or see site/docs/real-kafka.md#when-kafka-disagrees\n%s",
-			name, describe(unlisted, "ours"))
+		t.Errorf("%s differs from Kafka: fix it, or see "+
+			"scripts/referee/README.md#when-kafka-disagrees\n%s", name, describe(unlisted, "ours"))
 	}
 }
 

@@ -15,5 +15,5 @@
 // command, a recording has each line that Kafka's tool printed, normalized.
 //
 // testdata/course has the same for the course's scenarios in Kafka mode, and for its incidents.
-// site/docs/real-kafka.md#the-cluster-suite says what a script may use.
+// scripts/referee/README.md#the-cluster-suite says what a script may use.
 package cluster

@@ -94,5 +94,5 @@ func TestTheManualHasKafkasFiguresForTheIncidents_CI(t *testing.T) {
 				fmt.Sprint(len(r.Facts.Attempts())))
 		}
 	}
-	doctable.Check(t, "real-kafka.md", "incidents", table.String())
+	doctable.Check(t, "scripts/referee/README.md", "incidents", table.String())
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // How far a number of Kafka's may be from ours. Each allowance is a timer whose phase or jitter a
-// script cannot choose. site/docs/real-kafka.md#tolerances lists them.
+// script cannot choose. scripts/referee/README.md#tolerances lists them.
 
 const (
 	// A follower backs off for replica.fetch.backoff.ms, and then a client for retry.backoff.max.ms.
