@@ -8,7 +8,7 @@ import (
 	"kaenlog/scripts/site/source"
 )
 
-// searchDir has the words of a reader who asks. site/docs/search.md describes its files.
+// searchDir has the words of a reader who asks. site/js/search/README.md describes its files.
 const searchDir = "site/content/search/"
 
 // SearchWords is the vocabulary of the search, which both languages share.

@@ -1,5 +1,5 @@
 // Answers a query with the best entries and a notice. It has no DOM, so Node can test it.
-// See docs/search.md.
+// See README.md.
 
 import { Analyzer } from "./analyzer.js";
 import { Corpus } from "./corpus.js";
