@@ -1,4 +1,4 @@
-// Which part of the page may import which. See "The page" in site/docs/architecture.md.
+// Which part of the page may import which. See "The page's parts" in site/docs/architecture.md.
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
