@@ -1,4 +1,4 @@
-// Browser tests of a built site (DIST, or ../dist). See docs/testing.md for the tiers.
+// Browser tests of a built site (DIST, or ../dist). See docs/contributing.md for the tiers.
 
 import { existsSync } from "node:fs";
 

@@ -1,5 +1,5 @@
 // Package testtier reads TEST_TIER, the switch that adds slower tests to a run. The Node and
-// browser tests read the same variable. site/docs/testing.md says what belongs in each tier.
+// browser tests read the same variable. site/docs/contributing.md#tiers describes the tiers.
 package testtier
 
 import (

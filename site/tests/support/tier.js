@@ -1,4 +1,4 @@
-// Reads TEST_TIER, the switch that adds slower tests to a run. See docs/testing.md.
+// Reads TEST_TIER, the switch that adds slower tests to a run. See docs/contributing.md.
 
 import { basename } from "node:path";
 import { test } from "node:test";

@@ -6,6 +6,19 @@
 // panel.go make the other edits.
 //
 // The package runs nothing: package playground describes a run to it as a State.
+//
+// # Adding a control
+//
+//  1. Add a row to the table*.go file for its subject. table.go explains the columns, and a new
+//     field or menu goes in its fieldTable. A row of Kafka mode's settings panel goes in Panel.
+//  2. Add its label, play.NAME or play.field.NAME, to site/content/*/messages/controls.json.
+//  3. Describe it in site/embed/playground.json, in the order of the table.
+//  4. Name it in a new preset's controls, and press it in a browser test. If it works only in a
+//     special state, add a script to setups in playground/table_test.go.
+//
+// A control without places goes in the bar of buttons, and needs no JavaScript. Draw one with
+// onCluster in site/ui/cluster/overview, and list one with onStage in site/ui/actions.js.
+// site/tests/unit/control-labels.test.js reports a missing label, icon or description.
 package control
 
 import (

@@ -13,6 +13,21 @@
 //
 // Unless a comment says otherwise, an error is a failure of the simulation. What a broker answers
 // is a result, not an error.
+//
+// # Adding to a process
+//
+//   - A rule for a broker's dealings with the controller is an input method or an Action of
+//     server/member, and is tested there. perform in process.go carries the action out.
+//   - A client's request to a broker follows initProducerIDCall. Send it with network.send, once
+//     readyOrConnect returns true.
+//   - A consumer's request to the coordinator is a client.Exchange, like that of FetchCommitted.
+//     Send it once Loop.mayAskCoordinator returns true. Its outcome may come at once or in a later
+//     turn, so test it with playWithEitherCoordinator.
+//   - Check a client's deadline with wakeup.dueOrSchedule in each turn, or the client will not wake
+//     for it.
+//
+// Timers that are due together fire in the order in which they were set. So setting a timer at
+// another point can change a released transcript.
 package kafka
 
 import (

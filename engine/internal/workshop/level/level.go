@@ -1,5 +1,22 @@
 // Package level has the workshop's levels, one in each file, and the goals that several share. A
 // goal looks only at what a run has left in the services, and never at the program.
+//
+// # Adding a level
+//
+//  1. Write a file like commit.go, and list it in Tracks. Its starting program must work without a
+//     fault. A new call is a row in world/calls.go, and a method in its service's file.
+//  2. In workshop/testdata/LEVEL.txtar, write holds.solution, a correct program of another design,
+//     and four wrong ones. A name such as fails1.commits-first gives the fewest faults that break
+//     the program.
+//  3. Run the command below, and read the new verdicts in testdata/*.txt. The test also deletes and
+//     swaps each call of the solution. If such a mutant holds, say why it is correct at the top of
+//     the .txtar file.
+//
+// The command is:
+//
+//	TEST_TIER=ci UPDATE_GOLDEN=1 go test ./engine/internal/workshop
+//
+// site/docs/lessons.md#workshop-levels says how to give the level its page.
 package level
 
 import (
