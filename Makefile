@@ -3,6 +3,7 @@
 PORT ?= 8080
 OUT ?= dist
 AT ?=
+RELEASE ?=
 PREFIX ?= $(HOME)/.local
 BENCH ?= beside,tools,npm,build,sizes,workshop,site,edge
 FUZZTIME ?= 10s
@@ -34,8 +35,8 @@ serve: .build/site ## serve the site on 127.0.0.1 while it builds (PORT=8080, or
 build: .build/site ## build the static site into dist/ (OUT=dist; AT=URL, its public address)
 	@.build/site build -out $(OUT) $(if $(AT),-at $(AT))
 
-dist: .build/site ## build the site, plus the offline zip and single-file course in dist/downloads/ (OUT, AT)
-	@.build/site dist -out $(OUT) $(if $(AT),-at $(AT))
+dist: .build/site ## build the site and the offline course (OUT, AT; RELEASE=1 adds the files of make package)
+	@.build/site dist -out $(OUT) $(if $(AT),-at $(AT)) $(if $(RELEASE),-release=$(RELEASE))
 
 edge: .build/site ## build the Cloudflare worker (HTTP API and site) into .build/edge/ (AT)
 	@.build/site edge $(if $(AT),-at $(AT))
@@ -50,7 +51,7 @@ install: ## install klog into PREFIX/bin (PREFIX=~/.local, DESTDIR)
 	@echo "installed klog in $(BINDIR)"
 
 package: OUT = .build/release
-package: .build/site ## write the npm tarball, offline zip, klog archives and checksums to .build/release/ (OUT)
+package: .build/site ## write the npm tarball, offline zip, klog (source and binaries) and checksums to .build/release/ (OUT)
 	@.build/site package -out "$(OUT)"
 
 quick: .build/ci ## run the fast tests that are nearest to the files you have edited

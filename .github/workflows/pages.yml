@@ -25,7 +25,7 @@ jobs:
           go-version: "1.26"
       - id: pages
         uses: actions/configure-pages@v5
-      - run: make dist
+      - run: make dist RELEASE=1
         env:
           AT: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v4

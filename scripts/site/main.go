@@ -30,7 +30,7 @@ import (
 const usage = `usage: go run ./scripts/site COMMAND
 
   build [-out DIR] [-at URL] [-preview]       build the static site
-  dist [-out DIR] [-at URL]                   build the site and its offline downloads
+  dist [-out DIR] [-at URL] [-release]        build the site and its offline downloads
   edge [-out DIR] [-at URL] [-bare]           build the site and the Cloudflare worker
   serve [-host HOST] [-port PORT] [-out DIR]  serve the site while it builds
   package [-out DIR]                          write the release files and their checksums
@@ -45,6 +45,7 @@ options:
               (default dist; edge: .build/edge; package: .build/release)
   -at URL     public URL of the site, for link previews and the 404 page
   -preview    compress lightly and skip the slow checks, as serve does: not for deployment
+  -release    also offer klog's binaries, the npm tarball and their checksums as downloads
   -bare       also build a minimal reference worker, for tests
   -cached     let both builds use Go's build cache, which is faster
   -lang L     en (the default) or th
@@ -85,12 +86,14 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	flags.SetOutput(stderr)
 	flags.Usage = func() { fmt.Fprint(stderr, usage) }
 	out, host, port, at, bare, cached := "dist", "127.0.0.1", 8080, "", false, false
-	preview := false
+	preview, isRelease := false, false
 	switch command {
-	case "build":
-		flags.BoolVar(&preview, "preview", preview, "build as serve does")
-		fallthrough
-	case "dist":
+	case "build", "dist":
+		if command == "build" {
+			flags.BoolVar(&preview, "preview", preview, "build as serve does")
+		} else {
+			flags.BoolVar(&isRelease, "release", isRelease, "also offer the files of a release")
+		}
 		flags.StringVar(&out, "out", out, "output directory; replaces an earlier build")
 		flags.Bool("heavy", false, "ignored: size never fails a build")
 		flags.StringVar(&at, "at", at, "public URL of the site, for link previews and the 404 page")
@@ -138,7 +141,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	case "build":
 		return buildSite(ctx, root, out, site, preview, stdout)
 	case "dist":
-		return build.Dist(ctx, root, out, site, stdout)
+		return build.Dist(ctx, root, out, site, isRelease, stdout)
 	case "edge":
 		return build.Edge(ctx, root, out, site, bare, stdout)
 	case "package":

@@ -41,7 +41,7 @@ export async function answer({ request, clientId, resultingClientId }, path) {
     return await fetch(request);
   } catch (error) {
     const part = await leftOutPart(file);
-    if (part === "th" || part === "en") return unsavedPage(file, part);
+    if (part === "th" || part === "en" || part === "manual") return unsavedPage(file, part);
     const missing = await find(course.build, MISSING);
     if (!missing || listed.has(file)) throw error;
     return new Response(missing.body, { status: 404, headers: missing.headers });

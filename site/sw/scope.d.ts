@@ -9,8 +9,8 @@ export interface Course {
   files: File[];
 }
 
-/** What is saved only for a reader who asks: a language, or the wasm module of one page. */
-export type Part = "th" | "en" | "inspector" | "http";
+/** What is saved only for a reader who asks: a language, the manual, or one page's module. */
+export type Part = "th" | "en" | "manual" | "inspector" | "http";
 
 /** The path is below the site's root, and the SHA-256 is hexadecimal. */
 export type File = [path: string, size: number, sha256: string, part?: Part];

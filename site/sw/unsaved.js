@@ -13,21 +13,36 @@ export const unsavedFile = () =>
 const escaped = (text) => text.replace(/[&<"]/g, (each) => `&#${each.charCodeAt(0)};`);
 
 /**
- * Says in both languages that a page is not saved, and links to its translation, which is.
+ * Returns the page to offer in place of one that is not saved, and the key of its link's text.
  * @param {string} path
- * @param {"th" | "en"} lang of the page
+ * @param {"th" | "en" | "manual"} part that the page belongs to
+ * @param {"th" | "en"} language of the text around the link
  */
-export function unsavedPage(path, lang) {
-  const [other, translation] = lang === "en"
-    ? /** @type {const} */ (["th", path.slice("en/".length)])
-    : /** @type {const} */ (["en", `en/${path}`]);
+function substitute(path, part, language) {
+  if (part === "manual") return { to: language === "en" ? "en/" : "./", key: "read.course" };
+  if (part === "en") return { to: path.slice("en/".length), key: "read.th" };
+  return { to: `en/${path}`, key: "read.en" };
+}
+
+/**
+ * Says in both languages that a page is not saved. It links to the page's translation, which is,
+ * or from the manual to the course.
+ * @param {string} path
+ * @param {"th" | "en" | "manual"} part that the page belongs to
+ */
+export function unsavedPage(path, part) {
+  const [lang, other] = /** @type {["th" | "en", "th" | "en"]} */ (
+    part === "th" ? ["th", "en"] : ["en", "th"]);
   /** @type {(language: "th" | "en", key: string) => string} */
   const t = (language, key) => escaped(__KLOG_MESSAGES__[language][`page.unsaved.${key}`] ?? "");
   /** @type {(language: "th" | "en", tag: string) => string} */
-  const section = (language, tag) => `<section lang="${language}">
-<${tag}>${t(language, "title")}</${tag}><p>${t(language, `missing.${lang}`)}</p>
-<p class="turn"><a href="${escaped(addressOf(translation))}">${t(language, `read.${other}`)}</a></p>
+  const section = (language, tag) => {
+    const { to, key } = substitute(path, part, language);
+    return `<section lang="${language}">
+<${tag}>${t(language, "title")}</${tag}><p>${t(language, `missing.${part}`)}</p>
+<p class="turn"><a href="${escaped(addressOf(to))}">${t(language, key)}</a></p>
 </section>`;
+  };
   const style = course.files.find(([name]) => /^assets\/page\..*css$/.test(name))?.[0] ?? "";
   return new Response(`<!DOCTYPE html><html lang="${lang}">
 <meta name="viewport" content="width=device-width,initial-scale=1">

@@ -4,36 +4,33 @@ import (
 	"context"
 	"io"
 
-	"kaenlog/scripts/site/npm"
 	"kaenlog/scripts/site/output"
-	"kaenlog/scripts/site/toolchain"
 )
 
-// Artifacts are the parts of a build that a release ships.
-type Artifacts struct {
-	Tools    toolchain.Go
-	Package  npm.Package
-	NPMFiles output.Files // the npm package's files, by their names in it
-	Wasm     []byte       // the chapters' wasm module
-	Zip      []byte       // the offline zip; nil without downloads
+// NPMFiles builds the site in memory. It returns the npm package's files by their names in the
+// package, and the chapters' wasm module.
+func NPMFiles(ctx context.Context, root string, stdout io.Writer) (output.Files, []byte, error) {
+	b, err := assemble(ctx, root, options{stdout: stdout})
+	if err != nil {
+		return nil, nil, err
+	}
+	return b.npmFiles(), b.lessonWasm.raw, nil
 }
 
-// InMemory builds the site, with or without the offline downloads, and writes no file.
-func InMemory(
-	ctx context.Context, root string, downloads bool, stdout io.Writer,
-) (Artifacts, error) {
-	o := options{stdout: stdout}
-	if downloads {
-		o.extra = (*builder).downloads
-	}
-	b, err := assemble(ctx, root, o)
+// ReleaseFiles builds the site in memory, and returns the files of a release with their checksums.
+func ReleaseFiles(ctx context.Context, root string, stdout io.Writer) (output.Files, error) {
+	b, err := assemble(ctx, root, options{stdout: stdout, extra: (*builder).downloads,
+		isRelease: true})
 	if err != nil {
-		return Artifacts{}, err
+		return nil, err
 	}
-	a := Artifacts{Tools: b.tools, Package: b.npm, NPMFiles: output.Files{},
-		Wasm: b.lessonWasm.raw, Zip: b.out[downloadsDir+ZipName]}
+	return b.releaseFiles(), nil
+}
+
+func (b *builder) npmFiles() output.Files {
+	files := output.Files{}
 	for _, name := range b.packed() {
-		a.NPMFiles[name] = b.out[embedDir+name]
+		files[name] = b.out[embedDir+name]
 	}
-	return a, nil
+	return files
 }

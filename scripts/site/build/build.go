@@ -42,6 +42,8 @@ type options struct {
 
 	// extra, if not nil, adds files that are no part of the site but that its pages can link to.
 	extra func(*builder) error
+
+	isRelease bool // also offer klog's binaries, the npm tarball and their checksums
 }
 
 // Site builds the site into the folder out; site is its address with a final slash, or "".
@@ -62,9 +64,10 @@ func Local(
 	return nil
 }
 
-// Dist is Site with the offline downloads.
-func Dist(ctx context.Context, root, out, site string, stdout io.Writer) error {
-	return build(ctx, root, out, options{at: site, stdout: stdout, extra: (*builder).downloads})
+// Dist is Site with the offline downloads, and optionally with the other files of a release.
+func Dist(ctx context.Context, root, out, site string, isRelease bool, stdout io.Writer) error {
+	return build(ctx, root, out,
+		options{at: site, stdout: stdout, extra: (*builder).downloads, isRelease: isRelease})
 }
 
 // build makes the whole site from the sources at root and puts it in the folder out, in place
@@ -144,8 +147,10 @@ func (b *builder) stages(ctx context.Context) []stage {
 		{run: b.copies},
 		{run: b.terms},
 		{run: inMemory(b.packageFiles)},
+		{run: b.source},
 		{run: inMemory(b.search), announcement: "rendering pages"},
 		{run: inMemory(func() error { return b.extra(b) }), isSkipped: b.extra == nil},
+		{run: b.releaseDownloads, isSkipped: !b.isRelease},
 		{run: inMemory(b.pages)},
 		{run: inMemory(b.offline)},
 	}

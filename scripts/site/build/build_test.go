@@ -23,7 +23,7 @@ func TestTheWholeSite_CI(t *testing.T) {
 		t.Fatal(err)
 	}
 	out := filepath.Join(t.TempDir(), "dist")
-	err = Dist(t.Context(), root, out, "", io.Discard)
+	err = Dist(t.Context(), root, out, "", false, io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,8 @@ import (
 // checkDownloads looks at the downloads of a whole site.
 func checkDownloads(t *testing.T, site map[string][]byte) {
 	inZip := checkZip(t, site)
-	for _, name := range []string{"index.html", "en/index.html", licences.FileName, readFirst} {
+	for _, name := range []string{"index.html", "en/index.html", licences.FileName, readFirst,
+		"docs/index.html", downloadsDir + sourceName} {
 		if len(inZip[zipFolder+name]) == 0 {
 			t.Errorf("%s is not in the zip", name)
 		}
@@ -34,7 +35,9 @@ func checkDownloads(t *testing.T, site map[string][]byte) {
 		if !isPage || strings.HasPrefix(name, downloadsDir) {
 			continue
 		}
-		pages++
+		if !isOfManual(name) { // which the single file leaves out
+			pages++
+		}
 		if inZip[zipFolder+name] == nil {
 			t.Errorf("the page %s is not in the zip", name)
 		}

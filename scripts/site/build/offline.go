@@ -51,11 +51,13 @@ func isSaved(name string) bool {
 	return !isApart && name != "CNAME" && name != page.EmbedName
 }
 
-// partOf returns the optional part of the course that a file belongs to: a language, or the module
-// of one page. It is "" for a file that every saved course has.
+// partOf returns the optional part of the course that a file belongs to: a language, the manual,
+// or the module of one page. It is "" for a file that every saved course has.
 func partOf(name string) string {
 	isRootPage := path.Dir(name) == "." && path.Ext(name) == ".html" && name != page.MissingName
 	switch {
+	case isOfManual(name):
+		return "manual"
 	case strings.HasPrefix(name, "en/") || strings.Contains(name, ".en."):
 		return "en"
 	case isRootPage || strings.Contains(name, ".th."):

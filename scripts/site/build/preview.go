@@ -21,6 +21,7 @@ func (b *builder) openPreview() error {
 		bundler: b.bundler, defines: maps.Clone(b.defines), out: maps.Clone(b.out), assets: b.assets}
 	assets := &draft.assets
 	assets.Installable = false
+	assets.Downloads = []page.Download{b.sourceDownload()}
 	assets.Embed = page.Embed{Version: b.npm.Version}
 	assets.PreviewJS = draft.asset("preview", ".js", draft.classic("js/preview.js", nil))
 	assets.PreviewCSS = draft.asset("preview", ".css", draft.must(b.bundler.Style("css/preview.css")))

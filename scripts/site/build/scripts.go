@@ -54,6 +54,7 @@ func (b *builder) pageAssets() error {
 	b.assets.WorkshopCSS = b.asset("workshop", ".css", b.must(b.bundler.Style("css/workshop.css")))
 	b.assets.RunsDir = runsDir
 	b.pageScripts(client)
+	b.manualAssets(client)
 	return b.err
 }
 

@@ -29,12 +29,13 @@ const readFirstText = "Open index.html in a browser. It is in Thai; " +
 func (b *builder) zip() (download, error) {
 	script := b.classic("embed/packed.js", defines{"__KLOG_PACKED__": b.auditWasm.text()})
 	engine := "assets/engine." + output.Hash(script) + ".js"
-	files, err := b.render(page.Zip, engine)
+	files, err := b.render(page.Zip, engine, b.sourceDownload())
 	if err != nil {
 		return download{}, err
 	}
 	files[engine], files[readFirst] = script, []byte(readFirstText)
-	shared := []string{b.assets.CSS, b.assets.HomeCSS, b.assets.WorkshopCSS, licences.FileName}
+	shared := []string{b.assets.CSS, b.assets.HomeCSS, b.assets.WorkshopCSS, licences.FileName,
+		b.assets.Manual.CSS, b.assets.Manual.JS, b.assets.Manual.Search, downloadsDir + sourceName}
 	for _, name := range append(shared, b.pageFiles...) {
 		files[name] = b.out[name]
 	}

@@ -21,7 +21,7 @@ type Directive struct {
 
 var containers = []string{
 	"quiz", "predict", "note", "guide", "answer", "exercise", "incident", "code", "demos", "tools",
-	"level",
+	"level", "downloads",
 }
 
 var kindDirective = ast.NewNodeKind("Directive")

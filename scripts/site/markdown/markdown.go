@@ -129,3 +129,21 @@ func Children(n ast.Node) (children []ast.Node) {
 	}
 	return children
 }
+
+// Descendants returns all nodes below n, each after its own children.
+func Descendants(n ast.Node) (all []ast.Node) {
+	for _, child := range Children(n) {
+		all = append(all, Descendants(child)...)
+		all = append(all, child)
+	}
+	return all
+}
+
+// Replace puts some nodes in the place of n. They may be its children.
+func Replace(n ast.Node, with ...ast.Node) {
+	parent := n.Parent()
+	for _, each := range with {
+		parent.InsertBefore(parent, n, each)
+	}
+	parent.RemoveChild(parent, n)
+}

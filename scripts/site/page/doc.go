@@ -39,12 +39,14 @@
 //	:::answer … :::             after a guide: the paragraph that is folded until it has played
 //	:::code NAME … :::          "In your code": excerpts of a program, which package program reads
 //	:::setup LANGUAGE           how to install that language's Kafka client
+//	:::on-kafka                 links to the programs that also run on a real Kafka
 //	:::quiz ID … :::            a question, then "- [ ] answer" items with feedback; one is [x]
 //	:::predict ID DEMO FLAGS = section.line.value
 //	                            a question, a line "---", an explanation and a line ":::"
 //	:::note kafka … :::         how Kafka differs; at most one under each h2
 //	:::references, :::glossary  the sources that the page cites; all terms
 //	:::route                    a card for each lesson that site/content/pages.json puts in a part
+//	:::downloads KIND … :::     this build's files of one kind, and how to use them (downloads.go)
 //	:::teachers                 a line with links to the authors' page and to the downloads
 //	:::element [playground] LIST
 //	                            a table from site/embed/element.json or playground.json;
@@ -59,7 +61,11 @@
 //	                            id, and ",id" after the value omits thousands separators
 //	{{embed:size FILE}}         a fact about the element's files; also in code blocks
 //	[^key]                      a citation of site/content/references
-//	[text](page#id)             a link; [text](term:id) links to the glossary
+//	[text](page#id)             a link; [text](term:id) links to the glossary, and
+//	                            [text](manual:page#id) to the manual
+//
+// The manual's pages are plain Markdown, which package manual reads. They get the course's header,
+// a sidebar (manual.go) and a search of their own (manualsearch.go).
 //
 // Load (sources.go) plays the course's scripts.
 // Render (page.go) works in phases and stops after the first that finds errors: load the data

@@ -135,6 +135,8 @@ func (l *layout) proseDirective(n *markdown.Directive) {
 		l.add(n, block{html: l.guideAnswer(n)})
 	case "code":
 		l.add(n, block{html: l.program(n), isProgram: true})
+	case "on-kafka":
+		l.add(n, block{html: l.programsOnKafka()})
 	case "setup":
 		l.add(n, block{html: l.languageSetup(n)})
 	case "quiz":
@@ -154,7 +156,9 @@ func (l *layout) proseDirective(n *markdown.Directive) {
 	case "teachers":
 		l.addID(n, "downloads")
 		l.add(n, block{html: l.execute("teachers",
-			fields{"Root": l.Root, "Downloads": l.assets.Downloads})})
+			fields{"Root": l.Root, "Downloads": l.downloadsOf(OfflineCourse)})})
+	case "downloads":
+		l.add(n, block{html: l.downloadList(n)})
 	case "route":
 		l.add(n, block{html: l.routeMap(n)})
 	case "deeper":

@@ -1,6 +1,11 @@
 package page
 
-import "slices"
+import (
+	"slices"
+	"strings"
+
+	"kaenlog/scripts/site/manual"
+)
 
 // The header names these pages by the messages page.shortcut.NAME, and others by their headings.
 var (
@@ -16,8 +21,8 @@ type menus struct {
 }
 
 type menuPart struct {
-	Title   string
-	Lessons []menuLink
+	Title string
+	Links []menuLink
 }
 
 type menuLink struct {
@@ -26,36 +31,48 @@ type menuLink struct {
 	Current     string // the value of aria-current
 }
 
+func (link menuLink) isCurrent() bool { return link.Current != "" }
+
 // IsUnderMore reports whether "More" has the current page.
 func (m menus) IsUnderMore() bool {
-	isCurrent := func(link menuLink) bool { return link.Current != "" }
-	return slices.ContainsFunc(slices.Concat(m.More, m.Others), isCurrent)
+	return slices.ContainsFunc(slices.Concat(m.More, m.Others), menuLink.isCurrent)
 }
 
-func (d *document) menus() menus {
-	m := menus{Shortcuts: d.menuLinks(shortcuts), More: d.menuLinks(firstOfMore)}
-	if len(d.assets.Downloads) > 0 {
-		m.More = append(m.More,
-			menuLink{Href: homePage + ".html#downloads", Label: d.T("page.shortcut.downloads")})
+// menus returns the header's links. courseDir leads from this page to those of the course.
+func (d *document) menus(courseDir string) menus {
+	linksTo := func(names ...string) []menuLink { return d.menuLinks(courseDir, names) }
+	m := menus{Shortcuts: linksTo(shortcuts...), More: linksTo(firstOfMore...)}
+	if d.HasManual() {
+		link := d.manualMenuLink()
+		if strings.HasPrefix(d.Name, ManualDir) {
+			link.Current = "true"
+		}
+		m.More = append(m.More, link)
 	}
-	listed := slices.Concat([]string{homePage}, shortcuts, firstOfMore)
+	m.More = append(m.More, linksTo(downloadsPage)...)
+	listed := slices.Concat([]string{homePage, downloadsPage}, shortcuts, firstOfMore)
 	for _, p := range d.route {
-		m.Course = append(m.Course, menuPart{d.partTitle(&p), d.menuLinks(p.lessons)})
+		m.Course = append(m.Course, menuPart{d.partTitle(&p), linksTo(p.lessons...)})
 		listed = append(listed, p.lessons...)
 	}
 	isListed := func(name string) bool { return slices.Contains(listed, name) }
-	m.Others = d.menuLinks(slices.DeleteFunc(slices.Clone(d.order), isListed))
+	m.Others = linksTo(slices.DeleteFunc(slices.Clone(d.order), isListed)...)
 	return m
 }
 
+func (e *edition) manualMenuLink() menuLink {
+	href := e.Root + ManualDir + manual.IndexName + ".html"
+	return menuLink{Href: href, Label: e.T("page.shortcut.manual")}
+}
+
 // menuLinks returns a link to each of the named pages that the course has.
-func (d *document) menuLinks(names []string) (links []menuLink) {
+func (d *document) menuLinks(courseDir string, names []string) (links []menuLink) {
 	for _, name := range names {
 		target := d.pages[name]
 		if target == nil {
 			continue
 		}
-		link := menuLink{Href: name + ".html", Label: target.Heading}
+		link := menuLink{Href: courseDir + name + ".html", Label: target.Heading}
 		if slices.Contains(shortcuts, name) || slices.Contains(firstOfMore, name) {
 			link.Label = d.T("page.shortcut." + name)
 		}

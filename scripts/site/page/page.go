@@ -25,6 +25,7 @@ type Assets struct {
 	Site           string            // the site's URL with a final slash; "" if unknown
 	Medium         Medium
 	Downloads      []Download
+	Manual         ManualAssets
 	Embed          Embed
 	EmbedPage      string // the script of EmbedName
 	HTTPDownloadMB string // what the first request of the :::http form downloads: "1.6"
@@ -33,10 +34,10 @@ type Assets struct {
 	PreviewJS, PreviewCSS string
 }
 
-// Download is an offline copy of the course.
-type Download struct {
-	Path, Name string
-	MB         string // "1.3"
+// ManualAssets are the files that only the manual's pages need.
+type ManualAssets struct {
+	CSS, JS string
+	Search  string // the script that its search box loads
 }
 
 // Medium is the form in which the pages are delivered. A message "KEY.zip" or "KEY.single" replaces

@@ -94,6 +94,7 @@ func (c *course) checkPages() {
 			c.errs.Add(n.Pos, "no page cites the reference %q", key)
 		}
 	}
+	c.checkManualLinks()
 	c.checkTermsAreIntroduced()
 	c.checkGuidesAreUsed()
 	c.checkProgramsAreUsed()

@@ -14,7 +14,7 @@ import (
 	"kaenlog/scripts/site/program"
 )
 
-// setupPage says how to install klog and the clients. It has a section for each variant's id.
+// setupPage says how to set up the clients. It has a section for each variant's id.
 const setupPage = "code"
 
 // programTab is the data of one tab in the "program" template.
@@ -72,7 +72,18 @@ func (l *layout) program(n *markdown.Directive) template.HTML {
 		"Tabs":     tabs,
 		"About":    l.html(sections[1]...),
 		"HelpHref": l.href(mention{l.pos(n), setupPage + "#other-output"}),
+		"KlogHref": l.href(mention{l.pos(n), downloadsPage + "#klog"}),
+		"OwnKafka": l.ownKafka(n, p),
 	})
+}
+
+// ownKafka returns the data of the "own-kafka" template, or nil if the program needs klog serve.
+func (l *layout) ownKafka(n *markdown.Directive, p program.Program) fields {
+	if !p.RunsOnKafka() {
+		return nil
+	}
+	href := l.href(mention{l.pos(n), setupPage + "#own-kafka"})
+	return fields{"Partitions": p.KafkaPartitions(), "Href": href}
 }
 
 func (l *layout) programTab(v program.Variant, caption ast.Node) programTab {
@@ -109,6 +120,21 @@ func (l *layout) languageSetup(n *markdown.Directive) template.HTML {
 	}
 	commands := strings.Join(language.Setup, "\n")
 	return l.execute("setup", fields{"Client": language.Client, "Files": files, "Commands": commands})
+}
+
+// programsOnKafka renders ":::on-kafka": a link to each program that needs no klog serve.
+func (e *edition) programsOnKafka() template.HTML {
+	var links []menuLink
+	for _, name := range e.order {
+		d := e.pages[name]
+		for _, n := range markdown.Children(d.root) {
+			box, isDirective := n.(*markdown.Directive)
+			if isDirective && box.Name == "code" && e.programs[box.Arg].RunsOnKafka() {
+				links = append(links, menuLink{Href: hrefOf(name + "#code-" + box.Arg), Label: d.Heading})
+			}
+		}
+	}
+	return e.execute("on-kafka", links)
 }
 
 func (c *course) checkProgramsAreUsed() {

@@ -37,6 +37,18 @@ description: How to run a program
 :::setup go
 
 ## Help {#other-output}
+
+## Kafka {#own-kafka}
+
+:::on-kafka
+`
+
+const klogDownload = `---
+title: Downloads
+description: Where to get klog
+---
+
+# Downloads {#klog}
 `
 
 const teaProgram = `// 100% "ชา" #1 + a?
@@ -60,10 +72,12 @@ func addProgram(t *testing.T, site fstest.MapFS) {
 		"programs/tea/output.go.txt": "two teas\n",
 		"en/code.md":                 programSetup,
 		"th/code.md":                 programSetup,
+		"en/downloads.md":            klogDownload,
+		"th/downloads.md":            klogDownload,
 	} {
 		site["content/"+name] = &fstest.MapFile{Data: []byte(text)}
 	}
-	edit(t, site, pageList, `"glossary"`, `"code", "glossary"`)
+	edit(t, site, pageList, `"glossary"`, `"code", "downloads", "glossary"`)
 	both("lesson", playground, programLesson)(t, site)
 }
 
@@ -81,8 +95,30 @@ func TestEachTabOfAProgramHasItsCodeCommandsAndOutput(t *testing.T) {
 	wants(t, renderProgram(t, "en/lesson.html"),
 		`value="java" checked>`, `value="go">`,
 		"<mark>send(a &lt; b);\n</mark>", "Java waits.", "Go waits too.",
-		`href="code.html#java"`, ">klog serve --drop-ack 2<", ">java Tea.java<", ">one tea\n<",
+		`href="downloads.html#klog"`, `href="code.html#java"`, ">klog serve --drop-ack 2<", ">java Tea.java<", ">one tea\n<",
 		`href="code.html#go"`, ">go run tea.go<", ">two teas\n<", "It orders tea.")
+}
+
+func TestOnlyAProgramWithoutAFaultIsSaidToRunOnKafka(t *testing.T) {
+	for serve, want := range map[string]string{
+		"klog serve":                          "It needs a new topic with one partition.",
+		"klog serve --partitions 3":           "It needs a new topic with 3 partitions.",
+		"klog serve --drop-ack 2":             "it needs the fault that klog injects",
+		"klog serve --fault Produce,delay=1m": "it needs the fault that klog injects",
+	} {
+		site := copySite(t)
+		addProgram(t, site)
+		site["content/programs/tea/serve.txt"].Data = []byte(serve)
+		pages, err := render(site, testAssets, sampleRepo())
+		if err != nil {
+			t.Fatal(err)
+		}
+		wants(t, string(pages["en/lesson.html"]), want)
+		isListed := strings.Contains(string(pages["en/code.html"]), "lesson.html#code-tea")
+		if isListed != strings.Contains(want, "new topic") {
+			t.Errorf("%s: the set-up page lists the program: %v", serve, isListed)
+		}
+	}
 }
 
 func TestTheSetupPageHasEachLanguagesFilesAndCommands(t *testing.T) {

@@ -59,7 +59,7 @@ func (s *Sources) SearchIndexes(assets Assets) (map[string]SearchIndex, error) {
 				SearchWords: words,
 				Entries:     entries,
 				Uncovered:   c.loadUncovered(e.Lang, entries),
-				Messages:    e.searchMessages(),
+				Messages:    e.messagesUnder("page.search."),
 			}
 		}
 	})
@@ -82,20 +82,11 @@ func items(list *source.Node) (texts []string) {
 	return texts
 }
 
-// WaysOn returns the pages that the search offers for browsing.
-func (e *edition) WaysOn() (pages []*document) {
-	for _, name := range []string{questionsPage, glossaryPage, referencePage} {
-		if e.pages[name] != nil {
-			pages = append(pages, e.pages[name])
-		}
-	}
-	return pages
-}
-
-func (e *edition) searchMessages() map[string]string {
+// messagesUnder returns the messages whose keys have a prefix, by the rest of their keys.
+func (e *edition) messagesUnder(prefix string) map[string]string {
 	all := map[string]string{}
 	for key, m := range e.messages.Fields {
-		name, ok := strings.CutPrefix(key, "page.search.")
+		name, ok := strings.CutPrefix(key, prefix)
 		if ok {
 			all[name] = m.Text
 		}

@@ -10,6 +10,7 @@ import (
 	"kaenlog/scripts/site/excerpt"
 	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/level"
+	"kaenlog/scripts/site/manual"
 	"kaenlog/scripts/site/preset"
 	"kaenlog/scripts/site/program"
 	"kaenlog/scripts/site/source"
@@ -29,6 +30,7 @@ type Sources struct {
 	excerpts  map[string]excerpt.Excerpt
 	programs  map[string]program.Program
 	languages []program.Language // of the programs
+	manual    *manual.Manual     // nil if the repository has none
 
 	// guideRuns returns recordGuides, which runs only once, and only if a rendering needs it.
 	guideRuns func() map[guideInLanguage][]byte
@@ -43,6 +45,7 @@ func Load(repo fs.FS) (*Sources, error) {
 	c := s.newCourse(Assets{})
 	err := c.run(func() {
 		s.presets, s.scenarios = preset.Load(repo, c.errs)
+		s.manual = manual.Load(repo, c.errs)
 		c.loadMarks()
 		c.loadDemos()
 		c.loadIncidents()

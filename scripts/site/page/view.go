@@ -38,6 +38,7 @@ func (c *course) renderFiles() map[string][]byte {
 	}
 	files := map[string][]byte{favicon: icon}
 	maps.Copy(files, c.runs)
+	maps.Copy(files, c.renderManual())
 	var homes []*pageView
 	for i, e := range c.editions {
 		for _, name := range c.pageNames() {
@@ -71,13 +72,16 @@ type pageView struct {
 	Other          *edition // the other language
 	Path           string   // from the site root; that of a home page is its folder
 	Menus          menus
+	Search         searchBox
+	Sidebar        *sidebar // nil unless the manual lists this page
 	Previous, Next *document
 	Contents       []*section
 }
 
 func (e *edition) view(name string, other *edition) *pageView {
 	d := e.pages[name]
-	v := &pageView{document: d, Assets: e.assets, Other: other, Path: e.Dir, Menus: d.menus()}
+	v := &pageView{document: d, Assets: e.assets, Other: other, Path: e.Dir, Menus: d.menus(""),
+		Search: e.courseSearchBox(), Sidebar: e.sidebarOf(e.Dir + name + ".html")}
 	sequence := e.order
 	if d.IsIncident() {
 		sequence = append([]string{onCallPage}, e.incidentPages()...)
@@ -117,6 +121,8 @@ func (v *pageView) OwnCSS() string {
 		return v.Assets.HomeCSS
 	case v.Name == workshopPage || v.IsLevel():
 		return v.Assets.WorkshopCSS
+	case v.Sidebar != nil:
+		return v.Assets.Manual.CSS
 	}
 	return ""
 }

@@ -74,7 +74,7 @@ func (d *document) walk(n ast.Node, run *demo.Run) {
 	case *ast.Link:
 		d.link(n)
 	case *east.Table:
-		d.markdownTable(n)
+		d.markdownTable(n, "")
 	}
 }
 
@@ -180,6 +180,10 @@ func (d *document) link(n *ast.Link) {
 	if len(n.Title) > 0 {
 		d.errorf(n, "link titles are not allowed: say it in the sentence")
 	}
+	if place, ok := strings.CutPrefix(to, "manual:"); ok {
+		d.manualLink(n, place)
+		return
+	}
 	if id, ok := strings.CutPrefix(to, "term:"); ok {
 		if d.terms[id] == nil {
 			d.errorf(n, "unknown term %q: it is not in %s", id, glossaryFile)
@@ -188,7 +192,7 @@ func (d *document) link(n *ast.Link) {
 		to = glossaryPage + "#term-" + id
 	}
 	if to == "" || strings.HasSuffix(to, "#") || strings.ContainsAny(to, ":/.?") {
-		d.errorf(n, "want a link to #id, page, page#id or term:name, found %q", to)
+		d.errorf(n, "want a link to #id, page, page#id, term:name or manual:page, found %q", to)
 		return
 	}
 	n.Destination = []byte(d.href(mention{d.pos(n), to}))
@@ -220,8 +224,8 @@ func (t table) ColumnList() string {
 	return strings.Join(named, ", ")
 }
 
-func (d *document) markdownTable(n *east.Table) {
-	var t table
+func (d *document) markdownTable(n *east.Table, subject string) {
+	t := table{Subject: subject}
 	for _, cell := range markdown.Children(n.FirstChild()) {
 		t.Columns = append(t.Columns, markdown.PlainText(cell, d.src))
 	}

@@ -1,12 +1,15 @@
 // Package program reads the example programs that lessons show under "In your code".
 //
 // Each folder of Dir has one program in every language of languages.json, or else the commands of
-// klog and of Kafka's tools. site/docs/programs.md describes the files.
+// klog and of Kafka's tools. site/docs/lessons.md describes the files.
 package program
 
 import (
+	"cmp"
 	"io/fs"
 	"path"
+	"regexp"
+	"strconv"
 	"strings"
 
 	"kaenlog/scripts/site/excerpt"
@@ -22,6 +25,24 @@ type Program struct {
 	Serve    string // the command that starts its broker; "" if the variants are shell commands
 	Variants []Variant
 }
+
+// plainBroker matches a command that asks nothing of klog serve that Kafka cannot do, such as to
+// inject a fault. It captures the number of partitions.
+var plainBroker = regexp.MustCompile(`^klog serve(?: --partitions (\d+))?$`)
+
+// KafkaPartitions returns how many partitions the program's topic needs on a real Kafka, or 0 if
+// the program runs only on klog.
+func (p Program) KafkaPartitions() int {
+	match := plainBroker.FindStringSubmatch(p.Serve)
+	if match == nil {
+		return 0
+	}
+	count, _ := strconv.Atoi(cmp.Or(match[1], "1")) // it has only digits
+	return count
+}
+
+// RunsOnKafka reports whether a real Kafka can stand in for klog serve.
+func (p Program) RunsOnKafka() bool { return p.KafkaPartitions() > 0 }
 
 // Variant is a program in one language, or the commands of one tool. It is a tab on the page.
 type Variant struct {

@@ -15,7 +15,7 @@ import { listen, saveData, test } from "../support/fixture.js";
 import { misfits } from "../support/fit.js";
 import { TEXT, faint } from "../support/inks.js";
 import { pattern } from "../support/messages.js";
-import { pages } from "../support/pages.js";
+import { manualPages, pages } from "../support/pages.js";
 import { exhaustiveIf, isExhaustive } from "../support/tier.js";
 import { settled, useAll } from "../support/use.js";
 
@@ -75,10 +75,12 @@ const LATER_INCIDENTS = /on-call-(?!charged-twice)/;
 // Players that were started would otherwise draw every frame of a long test.
 test.use({ reducedMotion: "reduce" });
 
-for (const { path, lang } of pages) {
-  const isUsed = isExhaustive || SAMPLES.test(path);
+for (const { path, lang } of [...pages, ...manualPages]) {
+  const isOfManual = path.startsWith("docs/");
+  const isUsed = !isOfManual && (isExhaustive || SAMPLES.test(path));
+  const isTranslation = lang !== "th" && !isOfManual && !SAMPLES.test(path);
   test(`/${path}${isUsed ? ", after using everything," : ""} is accessible and fits a phone`,
-    exhaustiveIf((lang !== "th" && !SAMPLES.test(path)) || LATER_INCIDENTS.test(path)),
+    exhaustiveIf(isTranslation || LATER_INCIDENTS.test(path)),
     async ({ page, site, browserName }) => {
       test.slow();
       const inAllLooks = browserName === "chromium" && SAMPLES.test(path);

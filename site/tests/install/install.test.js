@@ -66,19 +66,31 @@ test("make package", () => {
   const read = (name) => readFileSync(join(release, name));
   const names = [`kaen-log-${version}.tgz`, "kaen-log-offline.zip",
     ...["darwin-amd64.tar.gz", "darwin-arm64.tar.gz", "linux-amd64.tar.gz", "linux-arm64.tar.gz",
-      "windows-amd64.zip"].map((platform) => `klog-${version}-${platform}`)];
+      "windows-amd64.zip"].map((platform) => `klog-${version}-${platform}`), "klog-source.zip"];
   assert.equal(String(read("SHA256SUMS")), names.map((name) =>
     `${createHash("sha256").update(read(name)).digest("hex")}  ${name}\n`).join(""));
 
   assert.deepEqual(checkPackage(join(release, names[0])), [...files, "package.json"].sort());
   assert.ok(read(names[1]).equals(readFileSync(join(dist, "downloads", names[1]))));
-  const exe = unzipped(read(names.at(-1))).get(`klog-${version}-windows-amd64/klog.exe`);
+  const exe = unzipped(read(names.at(-2))).get(`klog-${version}-windows-amd64/klog.exe`);
   assert.equal(exe.toString("latin1", 0, 2), "MZ");
 
   const dir = makeFolder();
   const native = `klog-${version}-${process.platform}-${process.arch.replace("x64", "amd64")}`;
   run(dir, "tar", "xzf", join(release, `${native}.tar.gz`));
   checkBinary(dir, `${native}/klog`);
+});
+
+test("make dist RELEASE=1 offers the files of make package", () => {
+  const out = join(makeFolder(), "site");
+  run(root, "make", "dist", "RELEASE=1", `OUT=${out}`);
+  const release = join(root, ".build/release");
+  const page = readFileSync(join(out, "en/downloads.html"), "utf8");
+  for (const name of readdirSync(release).filter((each) => each !== "manifest.json")) {
+    const offered = readFileSync(join(out, "downloads", name));
+    assert.ok(offered.equals(readFileSync(join(release, name))), name);
+    assert.ok(page.includes(`href="../downloads/${name}"`), name);
+  }
 });
 
 test("npm install from a git URL", () => {

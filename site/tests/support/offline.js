@@ -24,7 +24,7 @@ const fixtures = {
 };
 
 /** The optional parts of the course. */
-export const PARTS = ["th", "en", "inspector", "http"];
+export const PARTS = ["th", "en", "manual", "inspector", "http"];
 
 export const test = base.extend(fixtures);
 

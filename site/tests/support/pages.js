@@ -18,8 +18,8 @@ import { dist } from "./dist.js";
  */
 
 /** @type {SitePage[]} */
-export const pages = readdirSync(dist, { recursive: true, encoding: "utf8" })
-  .filter((file) => file.endsWith(".html") && !file.startsWith("downloads")
+const everyPage = readdirSync(dist, { recursive: true, encoding: "utf8" })
+  .filter((file) => file.endsWith(".html") && !file.startsWith("downloads/")
     && file !== "404.html" && file !== "embed.html")
   .sort().map((file) => {
     const html = readFileSync(join(dist, file), "utf8");
@@ -27,6 +27,12 @@ export const pages = readdirSync(dist, { recursive: true, encoding: "utf8" })
     if (lang !== "th" && lang !== "en") throw new Error(`${file} is in no language`);
     return { path: file.replace(/(^|\/)index\.html$/, "$1"), file, lang, html };
   });
+
+/** The manual, which is in English only. */
+export const manualPages = everyPage.filter(({ file }) => file.startsWith("docs/"));
+
+/** The course. */
+export const pages = everyPage.filter((page) => !manualPages.includes(page));
 
 if (pages.length < 2) throw new Error(`${dist} holds ${pages.length} pages`);
 

@@ -7,13 +7,14 @@ import { unpack } from "../../runtime/unpack.js";
 import { dist } from "./dist.js";
 
 /**
- * Returns the index in a language's search script: its one long string of base64.
- * @param {string} lang
+ * Returns the index in a search script: its one long string of base64.
+ * @param {"en" | "th" | "manual"} which
  * @returns {Promise<import("../../js/search/corpus.js").Index>}
  */
-export async function searchIndex(lang) {
+export async function searchIndex(which) {
   const assets = join(dist, "assets");
-  const name = readdirSync(assets).find((each) => each.startsWith(`search.${lang}.`));
+  const prefix = which === "manual" ? "manual-search." : `search.${which}.`;
+  const name = readdirSync(assets).find((each) => each.startsWith(prefix));
   const [packed] = readFileSync(join(assets, name), "utf8").match(/[\w+/=]{1000,}/);
   return JSON.parse(new TextDecoder().decode(await unpack(packed)));
 }

@@ -13,7 +13,7 @@ import { ts } from "@custom-elements-manifest/analyzer";
 
 import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";
-import { pages } from "../support/pages.js";
+import { manualPages, pages } from "../support/pages.js";
 import { newItems, record, recorded } from "../support/releases.js";
 import { ciTest } from "../support/tier.js";
 
@@ -56,7 +56,7 @@ ciTest("file names, page URLs and anchors", () => {
   const files = readJSON("manifest.json").files.map(({ path }) => path)
     .filter((path) => !/\.[0-9a-f]{10}\./.test(path));
   // Ids that only connect labels, descriptions and SVG fills are not link targets.
-  const anchors = pages.flatMap(({ file, html }) =>
+  const anchors = [...pages, ...manualPages].flatMap(({ file, html }) =>
     [...html.matchAll(/<(?!(?:input|p|figcaption|pattern)\b)\w+[^>]* id="([^"]+)"/g)]
       .map(([, id]) => `${file}#${id}`));
   // Nor are the ids of a page's JSON, although older records have some of them.

@@ -1,0 +1,85 @@
+package build
+
+import (
+	"archive/zip"
+	"bytes"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/cli"
+	"kaenlog/scripts/site/toolchain"
+	"kaenlog/scripts/testtier"
+)
+
+// unpackedSource returns a new folder with the contents of klog's source zip.
+func unpackedSource(t *testing.T) string {
+	t.Helper()
+	root, err := filepath.Abs("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	tools, err := toolchain.New(t.Context(), root)
+	if err != nil {
+		t.Fatal(err)
+	}
+	data, err := sourceZip(tools)
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, files); err != nil {
+		t.Fatal(err)
+	}
+	return filepath.Join(dir, sourceFolder)
+}
+
+func runIn(t *testing.T, dir string, env []string, args ...string) string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), args[0], args[1:]...)
+	cmd.Dir = dir
+	cmd.Env = append(cmd.Environ(), env...)
+	output, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v: %v\n%s", args, err, output)
+	}
+	return string(output)
+}
+
+func TestTheSourceZipHasNoTestsAndNoSite(t *testing.T) {
+	files := os.DirFS(unpackedSource(t))
+	if _, err := fs.Stat(files, "scripts/klog/main.go"); err != nil {
+		t.Error(err)
+	}
+	err := fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, err error) error {
+		for _, unwanted := range []string{"_test.go", "testdata", "golden/", "site/"} {
+			if strings.Contains(name, unwanted) {
+				t.Errorf("the zip has %s", name)
+			}
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestTheSourceZipCompilesKlog_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	dir := unpackedSource(t)
+	for _, p := range platforms {
+		runIn(t, dir, toolchain.TargetEnv(p.goos, p.goarch), "go", "list", "-deps", klogProgram)
+	}
+	// With -trimpath, Go's build cache serves a folder that it has not seen before.
+	runIn(t, dir, nil, "go", "build", "-trimpath", "-o", "bin/", klogProgram)
+	if got := runIn(t, dir, nil, "bin/klog", "version"); got != "klog "+cli.Version+"\n" {
+		t.Errorf("klog version printed %q", got)
+	}
+}
