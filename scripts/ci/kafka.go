@@ -17,6 +17,8 @@ var kafkaChecks = []step{
 		(*session).javaClients},
 	{"programs", "lint the lessons' Java programs, and run them against klog serve",
 		(*session).javaPrograms},
+	{"on-kafka", "the lessons' programs that need no fault, against Kafka",
+		(*session).programsOnKafka},
 }
 
 // newerKafkaChecks are `make test-kafka` on the newer release. The other suites compare the

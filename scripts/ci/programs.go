@@ -43,6 +43,13 @@ func (s *session) javaPrograms() error {
 	return s.withClients("all", "-parallel=2", "-run="+programTests+"Java$")
 }
 
+func (s *session) programsOnKafka() error {
+	if err := s.mustInstall(venv); err != nil {
+		return err
+	}
+	return s.withKafka("-run=^TestLessonProgramsRunOnKafka$", "./scripts/klog")
+}
+
 // pythonLint holds the programs to the syntax of Python 3.9, the oldest that their client supports.
 func (s *session) pythonLint() error {
 	dir := filepath.Join(s.root, ".build", "tools", "python")

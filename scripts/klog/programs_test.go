@@ -27,7 +27,7 @@ type lessonPrograms struct {
 
 type lessonProgram struct {
 	program.Variant
-	serve string
+	program program.Program
 }
 
 // loadLessonPrograms reads the programs as the site's build does, so that the tests run the very
@@ -47,7 +47,7 @@ func loadLessonPrograms(t *testing.T, languageID string) lessonPrograms {
 	for name, p := range programs {
 		for _, variant := range p.Variants {
 			if variant.ID == languageID {
-				found.byName[name] = lessonProgram{variant, p.Serve}
+				found.byName[name] = lessonProgram{variant, p}
 			}
 		}
 	}
@@ -61,7 +61,7 @@ func TestLessonProgramsNameTheirCommands(t *testing.T) {
 	for _, language := range []string{"java", "python", "go"} {
 		for _, p := range loadLessonPrograms(t, language).byName {
 			header, _, _ := strings.Cut(p.Whole, "\nimport ")
-			for _, command := range []string{p.serve, p.Run} {
+			for _, command := range []string{p.program.Serve, p.Run} {
 				if !strings.Contains(header, command+"\n") {
 					t.Errorf("the header of %s must have the command: %s", p.File, command)
 				}
@@ -140,7 +140,7 @@ func runLessonPrograms(t *testing.T, language lessonPrograms, dir string) {
 	for name, p := range language.byName {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			flags, isServe := strings.CutPrefix(p.serve, "klog serve")
+			flags, isServe := strings.CutPrefix(p.program.Serve, "klog serve")
 			if !isServe {
 				t.Fatal("serve.txt must start with klog serve")
 			}
