@@ -10,7 +10,7 @@ import (
 )
 
 func TestManualTables(t *testing.T) {
-	doctable.Check(t, "demos.md", "commands", helpTable(t, "command", "--help"))
+	doctable.Check(t, "install.md", "commands", helpTable(t, "command", "--help"))
 	for command, page := range map[string]string{
 		"dump": "repair.md", "recover": "repair.md", "play": "scenario-reference.md",
 		"serve": "serve.md", "serve-http": "json.md", "audit": "audit.md", "workshop": "workshop.md",

@@ -1,5 +1,5 @@
 // Where the element runs: an author's page in each of the rows of element-rows.js, and what a
-// reader sees of it is what docs/browser-support.md says.
+// reader sees of it is what tests/browser/README.md says.
 
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

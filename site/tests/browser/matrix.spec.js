@@ -1,5 +1,5 @@
 // What runs where: a demo is run in each of the matrix' rows, and what the page shows of it is
-// what docs/browser-support.md says.
+// what tests/browser/README.md says.
 
 import { expect } from "@playwright/test";
 

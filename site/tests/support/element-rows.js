@@ -1,5 +1,5 @@
 // Ways in which an author's page comes by the element, and what of it runs there: the rows of
-// the table in docs/browser-support.md, which embed-hosts.spec.js checks.
+// the table in tests/browser/README.md, which embed-hosts.spec.js checks.
 
 import { readFileSync } from "node:fs";
 

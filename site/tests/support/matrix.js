@@ -1,5 +1,5 @@
 // Ways in which the pages come to a reader, and what of them runs there: the rows of the table in
-// docs/browser-support.md, which matrix.spec.js checks.
+// tests/browser/README.md, which matrix.spec.js checks.
 
 import { readFileSync } from "node:fs";
 
@@ -119,17 +119,17 @@ export function quoted(...messages) {
   return text && `“${text}”`;
 }
 
-const manual = readFileSync(new URL("../../docs/browser-support.md", import.meta.url), "utf8");
+const readme = readFileSync(new URL("../browser/README.md", import.meta.url), "utf8");
 
-/** The manual's table whose first column has this heading. */
+/** The README's table whose first column has this heading. */
 export function tableOf(heading) {
-  const table = manual.split("\n\n").find((block) => block.startsWith(`| ${heading} |`));
+  const table = readme.split("\n\n").find((block) => block.startsWith(`| ${heading} |`));
   const results = new Map(table.trim().split("\n").slice(2)
     .map((line) => line.slice(2, -2).split(" | ")));
   return {
     documented: () => [...results.keys()],
 
-    /** Compares what a browser showed with the row and the manual, which quotes an excerpt. */
+    /** Compares what a browser showed with the row and the README, which quotes an excerpt. */
     hold({ name, kind }, seen) {
       const [, result, excerpt] = /^(.*?)(?:: “(.*)”)?$/.exec(results.get(name));
       expect.soft([seen.kind, does[seen.kind]], name).toEqual([kind, result]);
