@@ -25,13 +25,7 @@ func TestManualTables(t *testing.T) {
 			}
 		}
 		levels.Add(doctable.Code(lv.Name), lv.WholeGoal(languages[0]), doctable.Code(kinds...))
-		all.Uses = append(all.Uses, lv.Setup.Uses...)
-	}
-	calls := doctable.Table{{"call", "what it does"}}
-	for _, call := range all.Calls() {
-		calls.Add(doctable.Code(call.Signature()), call.Help[0])
 	}
 	doctable.Check(t, "workshop.md", "levels", levels.String())
 	doctable.Check(t, "workshop.md", "faults", faults.String())
-	doctable.Check(t, "workshop.md", "calls", calls.String())
 }

@@ -92,6 +92,10 @@ func (l *consumerProtocol) handleHeartbeatError(code kerr.Code) {
 
 // awaitNextPoll holds the reconciliation up until the application polls again. Each of its steps
 // passes between Java's two threads, and a poll looks for such work only at its start.
+//
+// Giving up a partition therefore takes three polls: one each for the auto-commit,
+// onPartitionsRevoked and onPartitionsAssigned. Without auto-commit it takes two. These counts
+// follow the source of Java's client, and were not measured.
 func (l *consumerProtocol) awaitNextPoll() {
 	l.lastStepPoll = l.polls
 	l.nextPollMs = l.cluster.NowMs() + pollTimeoutMs

@@ -164,6 +164,8 @@ func (s *Metrics) readReplicas(nowMs int64) {
 		s.add("follower-lag", b.Name, lag)
 		if s.CountsFetchesAt(nowMs) {
 			// Source: RequestsPerSec of FetcherStats, in AbstractFetcherThread, 4.1.0.
+			// Differs from Kafka: each partition has its own fetches here, while Kafka combines
+			// those with the same leader. So the rates cannot be compared with Kafka's.
 			s.add("follower-fetches", b.Name, s.fetches[b.Name])
 		}
 	}

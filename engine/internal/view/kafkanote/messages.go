@@ -1,6 +1,6 @@
 package kafkanote
 
-// message is the wording of a note. Its id is released: site/docs/scenario-reference.md lists them.
+// message is the wording of a note. Its id is released: README.md lists them.
 type message struct{ id, en, th string }
 
 var (

@@ -60,6 +60,11 @@ func (r *Record) HeldBy(id replica.ID) (best Holding) {
 }
 
 // Fate is why a consumer cannot read a record from the leader's log.
+//
+// The story calls a record lost only when a crash or a truncation has taken its last copy, and
+// until then not-on-leader or damaged. expect acknowledged-lost looks only at Survivors. The story
+// also marks a copy as a duplicate if the leader had another when it was written, even if one of
+// them is lost later, while expect duplicated counts the extra copies among the Survivors.
 type Fate string
 
 // The fates.

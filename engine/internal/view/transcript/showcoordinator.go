@@ -127,6 +127,10 @@ type memberView struct {
 }
 
 // viewMembers returns the coordinator's members, and then those that run outside the group.
+//
+// A member is "idle" if it has got no partition, and "outside" if it runs but the coordinator does
+// not list it. It is "unjoined" if the coordinator lists it, but it believes that it is out of the
+// group. A "stale" row is an old member id that its process has stopped using.
 func viewMembers(g *model.Group) (all []memberView) {
 	var listed []*model.Run
 	for _, l := range g.Members() {

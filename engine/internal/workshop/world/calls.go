@@ -16,7 +16,7 @@ type Call struct {
 	isHelper bool // it only computes, so it does not count towards MaxCalls
 }
 
-// calls describes every call, for the interpreter, the help and the manual.
+// calls describes every call, for the interpreter, the help and the pages.
 var calls = []Call{
 	{
 		Name: "network.receive",

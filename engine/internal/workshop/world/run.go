@@ -234,7 +234,9 @@ func (r *Run) exit(arguments) (starlark.Value, error) {
 	return nil, r.stop(restarting)
 }
 
-// noteProgress keeps the run going for some more empty polls.
+// noteProgress keeps the run going for some more empty polls. It follows a crash, and any work: a
+// change to the committed offset or the database, an order that is started or cooked, a send or a
+// charge. A call of exit() is not progress.
 func (r *Run) noteProgress() {
 	r.emptyPolls = 0
 	r.resets++
