@@ -59,7 +59,10 @@ func (c *Config) rules() []fault.Rule {
 // withFaults handles a request under the fault rules. req is nil if it names nothing.
 //
 // A delay comes after the request is handled, so that a client that times out and retries meets
-// its own first attempt, however soon it gives up.
+// its own first attempt, however soon it gives up. Other connections can already read what the
+// request wrote. The delay holds the later requests on its own connection, for at most
+// connections.max.idle.ms. It also comes before a drop closes the connection, so drop-request
+// together with a delay makes a request vanish while its client waits.
 func (b *Broker) withFaults(c call, req kmsg.Request,
 	handle func(call) ([]byte, error)) (frame []byte, err error) {
 	if b.faults.Len() == 0 {
@@ -122,6 +125,12 @@ func groupsOf(req kmsg.Request) (ids []string) {
 
 // injected returns the error that a fault rule wants for a topic of this request, or nil. The topic
 // is "" for what has none. A handler answers that error, and does nothing for the topic.
+//
+// So the error changes nothing in a group or a transaction, unlike a real one. After
+// UNKNOWN_MEMBER_ID or FENCED_MEMBER_EPOCH, the old member stays until its session ends, and can
+// hold up a rebalance or keep the client from joining again. After PRODUCER_FENCED, the transaction
+// stays open until it times out or the next producer with its id starts. librdkafka 2.0 does not
+// know TRANSACTION_ABORTABLE and keeps its epoch, so its first repeat fails with a sequence gap.
 func (c call) injected(topic string) error {
 	if c.faults.Has(fault.DropRequest) {
 		return fault.ErrInjected // no client sees it

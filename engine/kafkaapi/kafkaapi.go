@@ -137,6 +137,8 @@ func Open(cfg Config) (*Broker, error) {
 func (b *Broker) Close() error { return b.core.Close() }
 
 // ExpireProducers forgets idle producers. Call it regularly; Kafka does so every ten minutes.
+// A producer's age comes from its last batch's timestamp. So one whose timestamps are older than
+// producer.id.expiration.ms is forgotten at every call, and its retry can then be stored twice.
 func (b *Broker) ExpireProducers() { b.core.ExpireProducers() }
 
 // PollCoordinators acts on the timeouts of group members, rebalances and transactions, and retries

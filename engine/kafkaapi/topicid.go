@@ -69,6 +69,9 @@ func (c call) errorCode(err error) int16 {
 
 // topicsOf returns the names of the topics that a request of any API mentions by name, or by an id
 // that exists. It relies on kmsg's field names, which are the same in every API.
+//
+// A Metadata request for all topics mentions every topic that exists. An OffsetFetch or
+// DescribeLogDirs request for all topics mentions none.
 func (b *Broker) topicsOf(req kmsg.Request) (names []string) {
 	if m, ok := req.(*kmsg.MetadataRequest); ok && asksForAllTopics(m) {
 		for _, t := range b.core.Metadata().Topics() {

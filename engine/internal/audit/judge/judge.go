@@ -120,6 +120,9 @@ func (j *Judge) outcomeOf(all, fixable spread) *Outcome {
 // electionMs is about how long a client takes to find a new leader once a session has ended.
 const electionMs = 1000
 
+// hasShortRetries reports whether a producer can use up its retries while a partition has no
+// leader. Sarama, kafka-go and KafkaJS can, but the simulated producer does not, so Failed is
+// undecided for them.
 func hasShortRetries(c Case) bool {
 	return c.Producer.RetriesMayEndWithin(c.Topic.Number(settings.BrokerSession) + electionMs)
 }

@@ -7,7 +7,17 @@ import (
 	"kaenlog/engine/internal/audit/settings"
 )
 
-// The space of the search. site/docs/audit.md describes it.
+// The space of the search. site/docs/audit.md lists its faults. Their timing varies too:
+//
+//   - A fault of a request hits either of the next two Produce requests. The network is slow, so
+//     two batches are in flight together.
+//   - A broker fails between writes. A leader also loses power, or is killed, while a response is
+//     on its way.
+//   - After a broker fails, a history continues a second later, or waits until the ISR has shrunk.
+//     If it waits, the brokers return in the order in which they failed, or in the reverse order.
+//   - A consumer fails between polls, or halfway through the records of a poll.
+//   - A fault during a write also hits the producer's first batch. A consumer's fault also comes
+//     before its group's first commit, unless the consumer commits as soon as it gets a partition.
 
 type kind int
 

@@ -92,6 +92,8 @@ func (p *Part) resolveConsumer() {
 }
 
 // chooseProtocol falls back to the classic protocol unless the client is known to use the other.
+// The search assumes that the brokers offer the consumer protocol. It has one consumer and one
+// partition, so it does not show how long a rebalance pauses a group.
 func (p *Part) chooseProtocol() {
 	v := p.Values[GroupProtocol]
 	switch {

@@ -4,6 +4,11 @@
 // A value that was not understood is never taken for a default: see unread.go. A text may hold
 // secrets, so nothing leaves this package but valid values of known settings, and the names of
 // topics, channels and profiles.
+//
+// If two files, or code and a file, give a setting different values, both are tried. Within one
+// properties file, the last value counts. A topic's own value overrides the broker's default, and
+// no topic gets more replicas than the input shows brokers. A topic's setting has no effect in a
+// client's code, or in a file that has bootstrap.servers or a serializer.
 package settings
 
 import (

@@ -20,5 +20,5 @@ func TestManualTables(t *testing.T) {
 			names.Add(doctable.Code(r.name), doctable.Code(strings.Fields(r.kafka)...))
 		}
 	}
-	doctable.Check(t, "serve.md", "kafka-names", names.String())
+	doctable.Check(t, "engine/internal/server/meta/README.md", "kafka-names", names.String())
 }
