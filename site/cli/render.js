@@ -17,7 +17,8 @@ import { pictureOf, themeOf } from "./render-picture.js";
 /** @import { Caller } from "../runtime/calls.js" */
 /** @import { Source } from "../ui/source/source.js" */
 
-const USAGE = "usage: kaen-log render FILE [--step N] [--view stage|timeline] [--lang en|th]\n";
+const USAGE =
+  "usage: kaen-log render FILE [--step N] [--view stage|timeline|cluster] [--lang en|th]\n";
 const HELP = `${USAGE}
 Writes a picture to standard output, as SVG. FILE is a script, - for standard input, or a
 Markdown or HTML page with a <klog-playground>. PAGE#ID or PAGE#2 chooses one of several.
