@@ -1,5 +1,6 @@
 // Solves an exercise as a reader without the script editor must: by the engine's button edits.
 // A press takes the place of some lines of the solution if the rest of it still meets the goal.
+// The search does not try every sequence of presses, so if it gives up, that is only a note.
 
 import { callOutline, callPlay, callPlayground } from "../runtime/calls.js";
 import {

@@ -2,6 +2,9 @@
 //
 // MDX has two kinds of tag. On a line that has nothing but tags and expressions, a tag is a block.
 // On any other line it is part of a paragraph, and has to be closed within that paragraph.
+//
+// It does not judge the rest of the page, whose syntax depends on the site's plugins, a lesson in a
+// block quote, or what follows an expression with JSX. It does not know which names are defined.
 
 import { Script } from "node:vm";
 

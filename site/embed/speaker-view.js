@@ -1,6 +1,7 @@
 // Lets the speaker window of reveal.js step through a lesson. That window shows a copy of the deck
 // in a frame, and tells the real deck only which slide the copy is on. So the elements in the copy
-// listen to the speaker window's keys, and move their twins in the real deck.
+// listen to the speaker window's keys, and move their twins in the real deck. Nothing goes the
+// other way, so after a press in the audience's window the copy may show another step.
 
 /** @import { KlogElement } from "./element.mjs" */
 

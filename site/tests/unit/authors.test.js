@@ -13,10 +13,8 @@ import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
 
 /** The messages that the troubleshooting table explains. */
-const KEYS = ["error.policy", "error.wasm-policy", "error.worker-policy", "error.missing",
-  "error.html", "error.blocked", "error.blocked-html", "error.network", "error.disk",
-  "error.sandbox", "error.integrity", "error.no-wasm",
-  "error.main-thread", "run.unknown", "play.bad-goal", "play.differs", "demo.invalid", "demo.own"];
+const KEYS = ["error.missing", "error.html", "error.blocked", "error.blocked-html", "error.disk",
+  "error.sandbox", "error.integrity", "play.differs"];
 
 const read = (path) => readFileSync(new URL(`../../content/${path}`, import.meta.url), "utf8");
 

@@ -12,7 +12,7 @@
 /**
  * HTML ignores a tag's case. Vue removes a script tag in lower case, and MDX takes a tag that
  * begins with a capital for a component. The name is computed because, spelled out, it would end
- * this code in the single file, where it is inline.
+ * this code in the single file, where it is inline. React warns of the case in development.
  */
 const SCRIPT = `s${"cript".toUpperCase()}`;
 const BLOCK = /^(p|div|pre|[uo]l|li|blockquote|t(able|body|head|[rhd]))$/;

@@ -35,6 +35,8 @@
  */
 
 /**
+ * The script is the first of these that is present: `script`, `src`, a <script type="text/klog">,
+ * the preset's script, a <pre> without a slot, and the element's own text.
  * @param {Markup} element
  * @param {{ preset?: Preset | null, file?: string | null }} [given] what `preset` and `src` name
  * @returns {Lesson}

@@ -2,6 +2,8 @@ package incident
 
 // checkPairs checks each two choices that a reader can select together. An incident has about a
 // hundred pairs, so one is played only in search of a solution, or if it seems unable to run.
+// That is judged from its commands without the waits, so a pair that fails only as time passes
+// may be missed.
 func (c *checker) checkPairs() {
 	places := c.places()
 	for i, a := range places {

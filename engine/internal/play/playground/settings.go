@@ -98,6 +98,7 @@ func (p *playground) isLocked(s control.Setting, value string) bool {
 }
 
 // areConsumersLocked reports whether the lesson forbids changing the lines that start consumers.
+// Their settings are then fixed, and send-bad works only if the author gave one --fail-on.
 func (p *playground) areConsumersLocked() bool {
 	isConsumer := func(line syntax.Line) bool { return line.Name == "consumer" }
 	return slices.ContainsFunc(syntax.Lines(p.rules.Setup()), isConsumer) ||
