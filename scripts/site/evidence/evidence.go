@@ -1,5 +1,6 @@
 // Package evidence reads an incident's replay, and returns its charts, tables and logs in forms
-// that a page can show without scripts. site/docs/json.md describes the story that it reads.
+// that a page can show without scripts. engine/internal/view/story/README.md describes the story
+// that it reads.
 package evidence
 
 import (

@@ -34,7 +34,8 @@ type shopOrder struct {
 	Tint int
 }
 
-// storyChange has the fields of the story's tables that a shop needs: see site/docs/json.md.
+// storyChange has the fields of the story's tables that a shop needs: see
+// engine/internal/view/story/README.md.
 type storyChange struct {
 	Table, ID string
 	Set       struct {

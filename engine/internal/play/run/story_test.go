@@ -218,27 +218,42 @@ func checkStory(t *testing.T, next func(*Session) string) storytest.Story {
 	return told
 }
 
-// checkDocumented looks for a story's kinds, tables and fields in the manual.
-func checkDocumented(t *testing.T, told storytest.Story, manual string) {
+// checkDocumented looks for a story's kinds in the manual, and for its tables and fields in the
+// README of package story.
+func checkDocumented(t *testing.T, told storytest.Story) {
 	t.Helper()
 	// Earlier sections use some of the same names for other things.
-	_, manual, _ = strings.Cut(manual, "\n## The story\n")
+	kinds := readFromHeading(t, "../../../../site/docs/json.md", "### Kinds of event")
+	tables := readFromHeading(t, "../../view/story/README.md", "## State tables")
 	for _, e := range append(slices.Concat(told.Steps...), storytest.Event{Kind: "setup",
 		Changes: told.Setup}) {
-		if !strings.Contains(manual, "`"+e.Kind+"`") {
+		if !strings.Contains(kinds, "`"+e.Kind+"`") {
 			t.Fatalf("json.md lacks the kind %s", e.Kind)
 		}
 		for _, c := range e.Changes {
-			_, tables, _ := strings.Cut(manual, "\n### State tables\n")
 			_, row, _ := strings.Cut(tables, "\n| `"+c.Table+"` |")
 			row, _, _ = strings.Cut(row, "\n")
 			for field := range c.Set {
 				if !strings.Contains(row, "`"+field+"`") {
-					t.Fatalf("json.md lacks the field %s of %s", field, c.Table)
+					t.Fatalf("story/README.md lacks the field %s of %s", field, c.Table)
 				}
 			}
 		}
 	}
+}
+
+// readFromHeading returns the part of a Markdown file that follows a heading.
+func readFromHeading(t *testing.T, path, heading string) string {
+	t.Helper()
+	data, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, text, found := strings.Cut(string(data), "\n"+heading+"\n")
+	if !found {
+		t.Fatalf("%s lacks the heading %q", path, heading)
+	}
+	return text
 }
 
 func (want *truth) check(state storytest.State) error {
@@ -264,9 +279,8 @@ func (want *truth) check(state storytest.State) error {
 func TestTheStoryOfEachCourseScenarioAddsUpToTheFiles_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	names, _ := filepath.Glob("../../../../site/content/scenarios/*.klog")
-	manual, err := os.ReadFile("../../../../site/docs/json.md")
-	if len(names) == 0 || err != nil {
-		t.Fatal("no scenarios, or no manual:", err)
+	if len(names) == 0 {
+		t.Fatal("no scenarios")
 	}
 	for _, name := range names {
 		data, err := os.ReadFile(name)
@@ -282,6 +296,6 @@ func TestTheStoryOfEachCourseScenarioAddsUpToTheFiles_CI(t *testing.T) {
 			line, lines = lines[0], lines[1:]
 			return line
 		})
-		checkDocumented(t, told, string(manual))
+		checkDocumented(t, told)
 	}
 }

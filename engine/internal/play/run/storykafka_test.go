@@ -140,11 +140,7 @@ func checkKafkaStory(t *testing.T, lines []string) {
 	if err != nil || !told.Complete || !isInOrder {
 		t.Fatalf("%v (in order: %t)\n%s", err, isInOrder, strings.Join(script, "\n"))
 	}
-	manual, err := os.ReadFile("../../../../site/docs/json.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	checkDocumented(t, told, string(manual))
+	checkDocumented(t, told)
 }
 
 func kafkaTruthOf(s *Session) truth {

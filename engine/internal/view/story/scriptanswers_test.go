@@ -200,21 +200,22 @@ func TestTheManualHasTheRealExample(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := play("send tea --drop ack; resend", run.Options{})
-	diagram, _ := s.Mermaid()
-	wanted := []string{diagram}
 	for _, e := range slices.Concat(storyOf(t, s).Steps...) {
-		wanted = append(wanted, "| "+e.Text+" |")
-	}
-	for _, text := range wanted {
-		if !strings.Contains(string(page), text) {
-			t.Errorf("the page lacks %s", text)
+		if !strings.Contains(string(page), "| "+e.Text+" |") {
+			t.Errorf("json.md lacks %s", e.Text)
 		}
 	}
-	_, event, _ := strings.Cut(string(page), "```json\n")
+	readme, err := os.ReadFile("README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diagram, _ := s.Mermaid(); !strings.Contains(string(readme), diagram) {
+		t.Errorf("README.md lacks %s", diagram)
+	}
+	_, event, _ := strings.Cut(string(readme), "```json\n")
 	event, _, _ = strings.Cut(event, "\n```")
 	event = strings.NewReplacer("\n  ", "", "\n ", "").Replace(event)
-	if !strings.Contains(
-		string(s.JSON()), event) {
+	if event == "" || !strings.Contains(string(s.JSON()), event) {
 		t.Errorf("the story lacks %s", event)
 	}
 }

@@ -1,6 +1,6 @@
 // Package story turns events into what a picture needs: one ordered list of entries, each with a
 // sentence and with the changes that it makes to a set of tables. Scenarios and demos share it.
-// site/docs/json.md describes the format, and calls the entries events.
+// README.md and site/docs/json.md describe the format, and call the entries events.
 //
 // The facts come from the model, which the story only reads. Time and size grow with what the
 // events change, and not with the size of the logs.
