@@ -92,7 +92,7 @@ func (s *Suite) Main(m *testing.M) {
 	os.Exit(status)
 }
 
-const tableFile = "site/docs/differences.md"
+const tableFile = "scripts/referee/differences.md"
 
 func readTable() (string, error) {
 	root, err := tree.Root()

@@ -17,7 +17,7 @@ func like(patterns ...string) func(referee.Diff) bool {
 	}
 }
 
-// Each id has a row, with its reason, in site/docs/differences.md.
+// Each id has a row, with its reason, in scripts/referee/differences.md.
 var suite = &referee.Suite{Name: "tools", Kept: map[string]func(referee.Diff) bool{
 	"apis": like(`.*; line \d+: Elr; \s*LastKnownElr: ; N/A\s+LastKnownElr: N/A`),
 	"config-defaults": like(

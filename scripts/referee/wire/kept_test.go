@@ -36,7 +36,7 @@ func isOneEpochLater(d referee.Diff) bool {
 	return isPatternEpoch(d) && err == nil && d.Kafka == strconv.Itoa(epoch+1)+d.Ours[len(digits):]
 }
 
-// Each id has a row, with its reason, in site/docs/differences.md.
+// Each id has a row, with its reason, in scripts/referee/differences.md.
 var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) bool{
 	"apis": like(
 		`(api-versions, version [0-4]|txn-feature, ApiVersions): `+

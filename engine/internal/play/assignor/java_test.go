@@ -108,7 +108,7 @@ func TestWhereJavaFollowsHashOrderTheResultIsAsBalancedAndAsSticky(t *testing.T)
 		return append(loads, fmt.Sprint(kept, " kept"))
 	})
 	if different == 0 {
-		t.Error("no case depends on hash order: remove that row from site/docs/differences.md")
+		t.Error("no case depends on hash order: remove that from scripts/referee/differences.md")
 	}
 }
 

@@ -15,7 +15,7 @@ type claim struct {
 // subscription and one for the others. They move different partitions, so both are here.
 //
 // Differs from Kafka: where Java takes members or partitions in the order of a hash table,
-// this takes them in ascending order. See site/docs/differences.md.
+// this takes them in ascending order. See scripts/referee/differences.md.
 func (t *topic) assignSticky(members []Member, sameSubscription bool) {
 	claims := t.claims(members)
 	if sameSubscription {
