@@ -13,7 +13,8 @@ import (
 )
 
 // exception corrects a wrong result of a release. Its file is a txtar archive whose comment is the
-// reason. Each record that shows the result is a member, which holds a unified diff of it.
+// reason, which the manual shows, and then any paragraphs of details. Each record that shows the
+// result is a member, which holds a unified diff of it.
 type exception struct {
 	name, reason string
 	patches      []txtar.File
@@ -29,7 +30,12 @@ func readExceptions(t *testing.T) (all []exception) {
 	for _, path := range paths {
 		archive, err := txtar.ParseFile(path)
 		check(t, err)
-		reason := strings.Join(strings.Fields(string(archive.Comment)), " ")
+		comment := string(archive.Comment)
+		if strings.Contains(comment, "@@") {
+			t.Errorf("%s needs -- RECORD -- above each diff", path)
+		}
+		reason, _, _ := strings.Cut(comment, "\n\n")
+		reason = strings.Join(strings.Fields(reason), " ")
 		all = append(all, exception{filepath.Base(path), reason, archive.Files})
 	}
 	return all

@@ -49,8 +49,8 @@ func TestEachExceptionHasAReasonAndAmendsOnlyResults(t *testing.T) {
 				t.Errorf("exception %s: %s is not a record of results", e.name, p.Name)
 			}
 		}
-		if e.reason == "" || strings.Contains(e.reason, "@@") {
-			t.Errorf("exception %s needs a reason, and -- RECORD -- above each diff", e.name)
+		if e.reason == "" {
+			t.Errorf("exception %s needs a reason", e.name)
 		}
 	}
 }
