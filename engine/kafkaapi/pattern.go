@@ -12,6 +12,7 @@ const (
 	maxPatternBytes = 1024
 
 	// maxPatternTerms bounds the time to match a subscription, during which all groups wait.
+	// It counts letters, classes and operators: a{100} has 101.
 	maxPatternTerms = 2048
 )
 
