@@ -137,7 +137,8 @@ func TestTheLinksOfEveryREADMEWork(t *testing.T) {
 	var errs source.Errors
 	checked := 0
 	for _, file := range files {
-		if strings.HasPrefix(path.Base(file), "README.") {
+		const template = "site/embed/README.md" // the build fills in its links
+		if strings.HasPrefix(path.Base(file), "README.") && file != template {
 			CheckLinks(os.DirFS(root), file, &errs)
 			checked++
 		}

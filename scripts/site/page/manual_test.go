@@ -83,7 +83,7 @@ func TestTheManualIsSearchedApartFromTheCourse(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, entry := range course["en"].Entries {
-		if entry.Kind == "manual" || strings.Contains(entry.Href, "/") {
+		if strings.Contains(entry.Href, "/") {
 			t.Errorf("the course's search has %s", entry.Href)
 		}
 	}

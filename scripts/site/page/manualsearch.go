@@ -3,6 +3,7 @@ package page
 import (
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +13,9 @@ import (
 	"kaenlog/scripts/site/manual"
 	"kaenlog/scripts/site/markdown"
 )
+
+// manualTerms are filler in a question about Kafka, but name something in the manual.
+var manualTerms = []string{"scenario", "guide", "expect"}
 
 // ManualSearchIndex returns what the manual's search works on. The manual has an index of its own,
 // so that its pages never take the place of a lesson in the course's results. Errors are as for
@@ -24,13 +28,20 @@ func (s *Sources) ManualSearchIndex(assets Assets) (SearchIndex, error) {
 		index = SearchIndex{SearchWords: c.loadSearchWords(), Entries: e.manualEntries(),
 			Uncovered: []SearchSubject{}, Messages: e.messagesUnder("page.search.")}
 		maps.Copy(index.Messages, e.messagesUnder("page.manual.search."))
+		for entry, asks := range c.phrasesByEntry("manual-asks.json", index.Entries) {
+			entry.Asks = asks
+		}
+		index.Ignored = slices.DeleteFunc(index.Ignored,
+			func(word string) bool { return slices.Contains(manualTerms, word) })
 		index.Clients = []string{} // in the manual, a client's name is what a reader looks up
 	})
 	return index, err
 }
 
-// manualEntries returns an entry for each heading of the pages that the manual's index lists.
-func (e *edition) manualEntries() (all []SearchEntry) {
+// manualEntries returns the entries of the manual's index, and of the pages that it lists.
+func (e *edition) manualEntries() []SearchEntry {
+	index := e.manualDocument(e.manual.Pages[manual.IndexName])
+	all := index.entriesAt(manual.IndexName + ".html")[:1] // its sections only list other pages
 	for _, section := range e.manual.Sections {
 		for _, entry := range section.Entries {
 			name := strings.TrimSuffix(path.Base(entry.Href), ".html")
@@ -38,44 +49,56 @@ func (e *edition) manualEntries() (all []SearchEntry) {
 			if path.Dir(entry.Href) == "." {
 				d = e.manualDocument(e.manual.Pages[name])
 			}
-			all = append(all, d.manualSectionEntries(entry)...)
+			all = append(all, d.entriesAt(entry.Href)...)
 		}
 	}
 	return all
 }
 
-func (d *document) manualSectionEntries(page manual.Entry) (all []SearchEntry) {
+// entriesAt returns an entry for each heading that has prose under it, and then those for the rows
+// of tables. href leads to the page from the manual's folder.
+func (d *document) entriesAt(href string) []SearchEntry {
+	var sections, rows []SearchEntry
 	for _, n := range markdown.Children(d.root) {
 		h, isHeading := n.(*ast.Heading)
 		switch {
 		case isHeading && h.Level == 1:
-			all = append(all, SearchEntry{Kind: "manual", Href: page.Href, Title: d.Heading})
+			sections = append(sections, SearchEntry{Kind: "page", Href: href, Title: d.Heading})
 		case isHeading:
-			all = append(all, SearchEntry{Kind: "manual", Href: page.Href + "#" + markdown.HeadingID(h),
-				Title: markdown.PlainText(h, d.src), Context: d.Heading})
+			sections = append(sections, SearchEntry{Kind: "section", Context: d.Heading,
+				Href: href + "#" + markdown.HeadingID(h), Title: markdown.PlainText(h, d.src)})
 		default:
-			last := &all[len(all)-1]
+			last := &sections[len(sections)-1]
 			last.Text += d.searchText(n)
-			last.Names = append(last.Names, d.rowNames(n)...)
+			rows = append(rows, d.rowEntries(n, last.Href)...)
 		}
 	}
+	all := append(sections, rows...)
 	for i := range all {
 		all[i].Text = strings.Join(strings.Fields(all[i].Text), " ")
 	}
 	return slices.DeleteFunc(all, func(s SearchEntry) bool { return s.Text == "" })
 }
 
-// rowNames returns the code in the first column of a table: its flags, fields or attributes.
-func (d *document) rowNames(n ast.Node) (names []string) {
-	if n.Kind() != east.KindTable {
+// identifier matches the start of a flag, a setting or an attribute. A plain word is left to the
+// prose, since a reader who types one seldom means a row of a table.
+var identifier = regexp.MustCompile(`^(--[a-z-]+|[a-z]+([.-][a-z]+)+)\b`)
+
+// rowEntries returns an entry for each row of a table that begins with an identifier in code, so
+// that the identifier finds the row that defines it.
+func (d *document) rowEntries(table ast.Node, href string) (rows []SearchEntry) {
+	if table.Kind() != east.KindTable {
 		return nil
 	}
-	for _, row := range markdown.Children(n) {
-		for _, part := range markdown.Descendants(row.FirstChild()) {
-			if part.Kind() == ast.KindCodeSpan {
-				names = append(names, markdown.PlainText(part, d.src))
-			}
+	for _, row := range markdown.Children(table) {
+		code, isCode := row.FirstChild().FirstChild().(*ast.CodeSpan)
+		if !isCode {
+			continue
+		}
+		if name := identifier.FindString(markdown.PlainText(code, d.src)); name != "" {
+			rows = append(rows, SearchEntry{Kind: "option", Href: href, Title: name, Context: d.Heading,
+				Text: markdown.PlainText(row.LastChild(), d.src)})
 		}
 	}
-	return names
+	return rows
 }

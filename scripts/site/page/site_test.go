@@ -22,6 +22,7 @@ const (
 // testAssets are names as a build gives them.
 var testAssets = Assets{CSS: "assets/page.0a1b2c3d.css",
 	JS:       "assets/page.4e5f6071.js",
+	Embed:    Embed{Version: "1.2.3"},
 	Messages: map[string]string{"th": "assets/messages.th.1.js", "en": "assets/messages.en.2.js"},
 	Data:     map[string]string{"wasm": "assets/klog.c6d7e8f9.wasm", "wasm-size": "2990000"}}
 
