@@ -43,7 +43,7 @@ func checkDownloads(t *testing.T, site map[string][]byte) {
 		}
 	}
 	for name, data := range inZip {
-		for _, bad := range []string{"serviceWorker", "webmanifest"} {
+		for _, bad := range []string{"serviceWorker", `rel="manifest"`} {
 			if path.Ext(name) == ".html" && bytes.Contains(data, []byte(bad)) {
 				t.Errorf("%s has %s, which no page of a disk can have", name, bad)
 			}

@@ -149,8 +149,8 @@ func checkOffline(t *testing.T, site map[string][]byte) {
 	for name, data := range site {
 		switch path.Ext(name) {
 		case ".html":
-			if !bytes.Contains(data, []byte("data-root=")) {
-				continue // no page of the course: it is shown at any address
+			if !bytes.Contains(data, []byte("data-page=")) {
+				continue // no page of the course
 			}
 			size := page.SayCourseSize(megabytes(courseBytes(site, partOf(name))))
 			for _, want := range []string{size, `rel="manifest"`, `rel="apple-touch-icon"`,

@@ -67,10 +67,12 @@ func (d *document) entriesAt(href string) []SearchEntry {
 		case isHeading:
 			sections = append(sections, SearchEntry{Kind: "section", Context: d.Heading,
 				Href: href + "#" + markdown.HeadingID(h), Title: markdown.PlainText(h, d.src)})
-		default:
+		case n.Kind() == east.KindTable:
 			last := &sections[len(sections)-1]
-			last.Text += d.searchText(n)
+			last.Text += d.tableText(n)
 			rows = append(rows, d.rowEntries(n, last.Href)...)
+		default:
+			sections[len(sections)-1].Text += d.searchText(n)
 		}
 	}
 	all := append(sections, rows...)
@@ -80,6 +82,20 @@ func (d *document) entriesAt(href string) []SearchEntry {
 	return slices.DeleteFunc(all, func(s SearchEntry) bool { return s.Text == "" })
 }
 
+// tableText returns a table's rows as sentences, so that a snippet can begin at the matching row.
+func (d *document) tableText(table ast.Node) (text string) {
+	for _, row := range markdown.Children(table)[1:] {
+		var cells []string
+		for _, cell := range markdown.Children(row) {
+			if content := strings.TrimSuffix(markdown.PlainText(cell, d.src), "."); content != "" {
+				cells = append(cells, content)
+			}
+		}
+		text += strings.Join(cells, ": ") + ". "
+	}
+	return text
+}
+
 // identifier matches the start of a flag, a setting or an attribute. A plain word is left to the
 // prose, since a reader who types one seldom means a row of a table.
 var identifier = regexp.MustCompile(`^(--[a-z-]+|[a-z]+([.-][a-z]+)+)\b`)
@@ -87,9 +103,6 @@ var identifier = regexp.MustCompile(`^(--[a-z-]+|[a-z]+([.-][a-z]+)+)\b`)
 // rowEntries returns an entry for each row of a table that begins with an identifier in code, so
 // that the identifier finds the row that defines it.
 func (d *document) rowEntries(table ast.Node, href string) (rows []SearchEntry) {
-	if table.Kind() != east.KindTable {
-		return nil
-	}
 	for _, row := range markdown.Children(table) {
 		code, isCode := row.FirstChild().FirstChild().(*ast.CodeSpan)
 		if !isCode {

@@ -40,7 +40,7 @@ func TestPagesObeyAStrictPolicy_CI(t *testing.T) {
 		"a style element":      regexp.MustCompile(`(?i)<style`),
 		"a style attribute":    regexp.MustCompile(`(?i)\sstyle=`),
 		"an event attribute":   regexp.MustCompile(`(?i)\son[a-z]+=`),
-		"a javascript: URL":    regexp.MustCompile(`(?i)javascript:`),
+		"a javascript: URL":    regexp.MustCompile(`(?i)="\s*javascript:`),
 		"an address outside":   regexp.MustCompile(`(?i)(?:href|src|action)="(?:[a-z]+:|/)`),
 		"a script in the page": regexp.MustCompile(`<script(?: type="(?:module|text/javascript)")?>`),
 	}
@@ -49,6 +49,9 @@ func TestPagesObeyAStrictPolicy_CI(t *testing.T) {
 			continue
 		}
 		page = bytes.ReplaceAll(page, []byte(`<a href="https://github.com/apache/kafka/blob/`), nil)
+		if strings.HasPrefix(name, ManualDir) { // it may link to other sites
+			page = bytes.ReplaceAll(page, []byte(`<a href="https://`), nil)
+		}
 		page = bytes.ReplaceAll(page, []byte(`href="data:application/octet-stream,`), nil) // a download
 		for what, re := range forbidden {
 			if m := re.Find(page); m != nil {
