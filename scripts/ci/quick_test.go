@@ -68,7 +68,7 @@ func TestQuickChoosesTheTestsNearAnEdit(t *testing.T) {
 		"site/content/guides/a.json": {build: true, content: true, browser: true,
 			nodeTests: wholeSite.nodeTests},
 		"wasm/lesson/main.go":   wholeSite,
-		"site/docs/serve.md":    {untested: []string{"site/docs/serve.md"}},
+		"site/docs/serve.md":    wholeSite,
 		"scripts/bench/main.go": {untested: []string{"scripts/bench/main.go"}},
 	} {
 		got, err := planQuick([]string{file}, packages, repo)

@@ -106,8 +106,8 @@ func (p *quickPlan) addSiteFile(file string, imports map[string][]string, repo f
 		p.content = true
 	}
 	importers := imports[file]
-	isProduct := strings.HasPrefix(file, "wasm/") || strings.HasPrefix(file, "site/") &&
-		!strings.HasPrefix(file, "site/docs/") && !strings.HasPrefix(file, "site/tests/")
+	isProduct := strings.HasPrefix(file, "wasm/") ||
+		strings.HasPrefix(file, "site/") && !strings.HasPrefix(file, "site/tests/")
 	switch {
 	case len(importers) > 0:
 		p.nodeTests = append(p.nodeTests, importers...)

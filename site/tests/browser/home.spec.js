@@ -222,7 +222,8 @@ test.describe("without scripts", () => {
       test.skip(browserName === "firefox", "its driver cannot click without scripts");
       const hasOwnList = /^(on-call|workshop)-/;
       const all = pages.filter(({ lang, path }) => lang === "th" && !hasOwnList.test(path))
-        .map(({ path }) => path || "index.html");
+        .map(({ path }) => path || "index.html")
+        .concat("../docs/index.html");
       const header = page.getByRole("banner");
       const links = header.locator("a[href$='.html']:not([hreflang]):visible");
       for (const width of [320, 640, 736, 1366]) {
