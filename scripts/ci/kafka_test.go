@@ -7,7 +7,7 @@ import (
 
 func TestKafkaVersionSelectsTheChecks(t *testing.T) {
 	for _, c := range []struct{ version, list, want string }{
-		{"", "kafka", "java start suites consumer programs"},
+		{"", "kafka", "java start suites consumer programs on-kafka"},
 		{"4.4.0", "kafka", "java start suites"},
 		{"4.4.0", "cluster", "java start lessons scenarios"},
 		{"4.4.0", "bench", "bench runs only with Kafka 4.1.0: unset KAFKA_VERSION"},

@@ -128,7 +128,8 @@ func checkLinks(t *testing.T, site map[string][]byte) {
 }
 
 // inline finds what the policy drops: scripts and styles inside the page.
-var inline = regexp.MustCompile(`(?i)<style|\sstyle=|\son[a-z]+=|="\s*javascript:|<script(?:[^>]*)>`)
+var inline = regexp.MustCompile(
+	`(?i)<style|\sstyle=|\son[a-z]+=|="\s*javascript:|<script(?:[^>]*)>`)
 
 func checkStrict(t *testing.T, site map[string][]byte) {
 	for name, data := range site {

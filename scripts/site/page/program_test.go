@@ -95,7 +95,8 @@ func TestEachTabOfAProgramHasItsCodeCommandsAndOutput(t *testing.T) {
 	wants(t, renderProgram(t, "en/lesson.html"),
 		`value="java" checked>`, `value="go">`,
 		"<mark>send(a &lt; b);\n</mark>", "Java waits.", "Go waits too.",
-		`href="downloads.html#klog"`, `href="code.html#java"`, ">klog serve --drop-ack 2<", ">java Tea.java<", ">one tea\n<",
+		`href="downloads.html#klog"`, `href="code.html#java"`,
+		">klog serve --drop-ack 2<", ">java Tea.java<", ">one tea\n<",
 		`href="code.html#go"`, ">go run tea.go<", ">two teas\n<", "It orders tea.")
 }
 

@@ -11,6 +11,8 @@ import { chromium } from "@playwright/test";
 
 import { chromium as settings } from "../../playwright.config.js";
 import { demoOf, demoOn, identical } from "../support/fixture.js";
+import { demoCardsOn } from "../support/demo-cards.js";
+import { text } from "../support/messages.js";
 import { POLICY } from "../support/policy.js";
 import { built, fetchUnpooled, start } from "./edge.js";
 
@@ -110,7 +112,19 @@ test("pages come with the policy, and what is for everybody's pages without its 
     }
   });
 
-for (const [path, lang] of [["/", "th"], ["/en/07-idem.html", "en"]]) {
+async function runFrontPageDemos(page) {
+  const { run, verdicts } = demoCardsOn(page, "th");
+  await run.click();
+  await verdicts.filter({ hasText: text("th", "demo-cards.verdict.same") }).nth(2).waitFor();
+}
+
+async function runLessonDemo(page) {
+  const { run, status } = demoOn(page, "en", "dedup");
+  await run.click();
+  await status.filter({ hasText: identical("en") }).waitFor();
+}
+
+for (const [path, runDemo] of [["/", runFrontPageDemos], ["/en/07-idem.html", runLessonDemo]]) {
   test(`${path} runs its demo, and nothing is reported`, async () => {
     const page = await browser.newPage();
     /** @type {string[]} */
@@ -119,9 +133,7 @@ for (const [path, lang] of [["/", "th"], ["/en/07-idem.html", "en"]]) {
     page.on("pageerror", (error) => seen.push(String(error)));
     page.on("requestfailed", (request) => seen.push(request.url()));
     await page.goto(edge.origin + path);
-    const { run, status } = demoOn(page, lang, "dedup");
-    await run.click();
-    await status.filter({ hasText: identical(lang) }).waitFor();
+    await runDemo(page);
     assert.deepEqual(seen, []);
     await page.close();
   });
