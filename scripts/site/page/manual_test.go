@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/testtier"
 )
 
 const (
@@ -77,7 +79,8 @@ func TestLinksBetweenTheCourseAndTheManualAreChecked(t *testing.T) {
 	}
 }
 
-func TestTheManualIsSearchedApartFromTheCourse(t *testing.T) {
+func TestTheManualIsSearchedApartFromTheCourse_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
 	course, err := repoSources(t).SearchIndexes(testAssets)
 	if err != nil {
 		t.Fatal(err)
