@@ -52,18 +52,20 @@ export async function replayTimes(page) {
     const { current, values } = await change.evaluate((/** @type {HTMLSelectElement} */ menu) =>
       ({ current: menu.value, values: [...menu.options].map(({ value }) => value) }));
     for (const value of values.filter((each) => each !== current)) {
-      await change.selectOption(value);
+      // A plain string would also match an option's label, and some labels are small numbers.
+      await change.selectOption({ value });
       const { ms, isSolved } = await timeReplay(button("incident.replay"));
       times.push(ms);
       if (isSolved) await button("incident.try-another").click();
     }
-    await change.selectOption(current);
+    await change.selectOption({ value: current });
   }
   return times;
 }
 
 /**
- * Presses Replay, and waits for the frame that shows its result.
+ * Presses Replay, and waits for the frame that shows its result. The page may refuse a selection
+ * without any event, and Playwright does not limit the time of an evaluation.
  * @param {Locator} button
  */
 function timeReplay(button) {
@@ -71,6 +73,7 @@ function timeReplay(button) {
     const result = new Promise((resolve, reject) => {
       document.addEventListener("klog-result", (event) => resolve(Reflect.get(event, "detail")));
       document.addEventListener("klog-error", (event) => reject(Reflect.get(event, "detail")));
+      setTimeout(() => reject(new Error(`${location.pathname}: no result in a minute`)), 60_000);
     });
     const start = performance.now();
     target.click();
