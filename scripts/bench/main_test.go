@@ -54,6 +54,14 @@ func TestARowShowsItsRatiosAndItsGoal(t *testing.T) {
 	}
 }
 
+func TestListsOfDifferentLengthsAreComparedByTheirMedians(t *testing.T) {
+	long, short := []float64{9, 1, 4}, []float64{1, 3}
+	got := slices.Concat(ratios(long, short), ratios(short, long))
+	if want := []float64{2, 0.5}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
 func TestQuartilesLieOnBothSidesOfTheMedian(t *testing.T) {
 	for want, each := range map[string][]float64{
 		"2×":               {2},

@@ -33,8 +33,12 @@ type baseline struct {
 	Goal   float64 // the upper limit of the row's cost divided by this one; 0 for none
 }
 
-// ratios divides costs round by round.
+// ratios divides costs round by round. Lists of different lengths have no pairs, as when the course
+// has gained a chapter or an incident's choice, so only their medians are compared.
 func ratios(values, others []float64) []float64 {
+	if len(values) != len(others) {
+		values, others = []float64{median(values)}, []float64{median(others)}
+	}
 	each := make([]float64, len(values))
 	for round, v := range values {
 		each[round] = v / others[round]
