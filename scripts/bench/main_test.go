@@ -54,6 +54,13 @@ func TestARowShowsItsRatiosAndItsGoal(t *testing.T) {
 	}
 }
 
+func TestARowShowsTheReleasesFigureIfARoundHasNoRatio(t *testing.T) {
+	r := row{What: "late", Unit: "%", Values: []float64{2, 3, 4}, Released: []float64{0, 1, 2}}
+	if got, want := r.markdown(), "| late | 3 % | was 1 % |  | **REGRESSION** |\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestListsOfDifferentLengthsAreComparedByTheirMedians(t *testing.T) {
 	long, short := []float64{9, 1, 4}, []float64{1, 3}
 	got := slices.Concat(ratios(long, short), ratios(short, long))

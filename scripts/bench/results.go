@@ -104,16 +104,26 @@ func (r row) verdict() string {
 
 func (r row) quantity(v float64) string { return strings.TrimSpace(number(v) + " " + r.Unit) }
 
+// comparison writes the ratio to the last release. A round that cost the release nothing has no
+// ratio, so it then writes the release's own figure.
+func (r row) comparison() string {
+	switch {
+	case r.Released == nil:
+		return ""
+	case slices.Contains(r.Released, 0):
+		return "was " + r.quantity(median(r.Released))
+	}
+	return ratioText(ratios(r.Values, r.Released))
+}
+
 func (r row) markdown() string {
-	result, ofRelease := r.quantity(median(r.Values)), ""
+	result := r.quantity(median(r.Values))
 	if b := r.Baseline; b != nil {
 		result += ", " + ratioText(ratios(r.Values, b.Values)) + " " + b.Name
 	}
-	if r.Released != nil {
-		ofRelease = ratioText(ratios(r.Values, r.Released))
-	}
 	goal, _ := r.goal()
-	return fmt.Sprintf("| %s | %s | %s | %s | %s |\n", r.What, result, ofRelease, goal, r.verdict())
+	return fmt.Sprintf("| %s | %s | %s | %s | %s |\n",
+		r.What, result, r.comparison(), goal, r.verdict())
 }
 
 // summary counts the verdicts of a run, and lists its regressions.
