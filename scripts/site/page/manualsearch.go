@@ -31,11 +31,24 @@ func (s *Sources) ManualSearchIndex(assets Assets) (SearchIndex, error) {
 		for entry, asks := range c.phrasesByEntry("manual-asks.json", index.Entries) {
 			entry.Asks = asks
 		}
+		index.Entries = append(index.Entries, c.answersForManual(e)...)
 		index.Ignored = slices.DeleteFunc(index.Ignored,
 			func(word string) bool { return slices.Contains(manualTerms, word) })
 		index.Clients = []string{} // in the manual, a client's name is what a reader looks up
 	})
 	return index, err
+}
+
+// answersForManual returns the answers of the Questions page, because readers also ask the manual
+// about Kafka itself.
+func (c *course) answersForManual(e *edition) (answers []SearchEntry) {
+	for _, entry := range c.entriesWithAsks(e) {
+		if entry.Kind == "question" {
+			answers = append(answers, SearchEntry{Kind: "course", Href: "../en/" + entry.Href,
+				Title: entry.Title, Text: entry.Text, Asks: entry.Asks})
+		}
+	}
+	return answers
 }
 
 // manualEntries returns the entries of the manual's index, and of the pages that it lists.

@@ -47,11 +47,8 @@ func (s *Sources) SearchIndexes(assets Assets) (map[string]SearchIndex, error) {
 	indexes := map[string]SearchIndex{}
 	err := c.run(c.loadEditions, c.loadProseData, c.parsePages, func() {
 		words := c.loadSearchWords()
-		for i, e := range c.editions {
-			entries := e.searchEntries(c.editions[1-i])
-			for entry, asks := range c.phrasesByEntry("asks.json", entries) {
-				entry.Asks = asks
-			}
+		for _, e := range c.editions {
+			entries := c.entriesWithAsks(e)
 			for entry, pieces := range c.phrasesByEntry("logged.json", entries) {
 				entry.Logged = pieces
 			}
@@ -64,6 +61,16 @@ func (s *Sources) SearchIndexes(assets Assets) (map[string]SearchIndex, error) {
 		}
 	})
 	return indexes, err
+}
+
+// entriesWithAsks returns the course's entries in one language.
+func (c *course) entriesWithAsks(e *edition) []SearchEntry {
+	other := c.editions[1-slices.Index(c.editions, e)]
+	entries := e.searchEntries(other)
+	for entry, asks := range c.phrasesByEntry("asks.json", entries) {
+		entry.Asks = asks
+	}
+	return entries
 }
 
 // hrefOf returns the URL of "page" or "page#id".

@@ -38,6 +38,7 @@ const KIND_WEIGHT = {
   error: 0.6,
   example: 0.6,
   incident: 0.5,
+  course: 0.5, // an answer of the course, in the manual's search
   command: 0.35,
   option: 0.35,
   expectation: 0.3,

@@ -66,6 +66,8 @@ const stems = new Map(Object.entries({
   nothing: "nothing",
   setting: "setting",
   settings: "setting",
+  theme: "theme",
+  themes: "theme",
   windows: "windows",
 }));
 

@@ -15,6 +15,7 @@ test("a task finds its section among the first three results", () => {
   for (const [query, place] of Object.entries({
     "windows support": "install.html#platforms",
     "embed demo html": "../en/authors.html#start",
+    "theme": "../en/authors.html#style",
     "scenario file format": "scenario-reference.html#syntax",
     "supported clients": "serve.html#clients",
     "inject timeout disconnect": "serve.html#faults",
@@ -30,4 +31,18 @@ test("a flag, a setting or an attribute finds the table that defines it first", 
     "max.connections": "serve.html#settings",
     "worker-url": "elements.html#shared-attributes",
   })) assert.equal(places(name)[0], place, name);
+});
+
+test("a question about Kafka itself finds the course's answer among the first three", () => {
+  for (const [query, id] of Object.entries({
+    "duplicate messages": "duplicates",
+    "consumer lag keeps growing": "growing-lag",
+    "message order": "order",
+  })) assert.ok(places(query).slice(0, 3).includes(`../en/questions.html#${id}`), query);
+});
+
+test("a subject of both the manual and the course finds the manual first", () => {
+  for (const query of ["retention", "transactions", "consumer groups"]) {
+    assert.doesNotMatch(places(query)[0], /questions\.html/, query);
+  }
 });
