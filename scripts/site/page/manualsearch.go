@@ -15,7 +15,7 @@ import (
 )
 
 // manualTerms are filler in a question about Kafka, but name something in the manual.
-var manualTerms = []string{"scenario", "guide", "expect"}
+var manualTerms = []string{"scenario", "guide", "expect", "difference", "call"}
 
 // ManualSearchIndex returns what the manual's search works on. The manual has an index of its own,
 // so that its pages never take the place of a lesson in the course's results. Errors are as for
@@ -28,10 +28,10 @@ func (s *Sources) ManualSearchIndex(assets Assets) (SearchIndex, error) {
 		index = SearchIndex{SearchWords: c.loadSearchWords(), Entries: e.manualEntries(),
 			Uncovered: []SearchSubject{}, Messages: e.messagesUnder("page.search.")}
 		maps.Copy(index.Messages, e.messagesUnder("page.manual.search."))
-		for entry, asks := range c.phrasesByEntry("manual-asks.json", index.Entries) {
-			entry.Asks = asks
-		}
 		index.Entries = append(index.Entries, c.answersForManual(e)...)
+		for entry, asks := range c.phrasesByEntry("manual-asks.json", index.Entries) {
+			entry.Asks = append(entry.Asks, asks...)
+		}
 		index.Ignored = slices.DeleteFunc(index.Ignored,
 			func(word string) bool { return slices.Contains(manualTerms, word) })
 		index.Clients = []string{} // in the manual, a client's name is what a reader looks up
@@ -39,11 +39,12 @@ func (s *Sources) ManualSearchIndex(assets Assets) (SearchIndex, error) {
 	return index, err
 }
 
-// answersForManual returns the answers of the Questions page, because readers also ask the manual
-// about Kafka itself.
+// answersForManual returns what readers look up in the manual although the course has it: the
+// Questions page, the glossary and the playground's instructions.
 func (c *course) answersForManual(e *edition) (answers []SearchEntry) {
 	for _, entry := range c.entriesWithAsks(e) {
-		if entry.Kind == "question" {
+		isInstruction := strings.HasPrefix(entry.Href, hrefOf(examplesPage)+"#")
+		if entry.Kind == "question" || entry.Kind == "term" || isInstruction {
 			answers = append(answers, SearchEntry{Kind: "course", Href: "../en/" + entry.Href,
 				Title: entry.Title, Text: entry.Text, Asks: entry.Asks})
 		}

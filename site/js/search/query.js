@@ -29,6 +29,7 @@ const NOISE = [
 ];
 /** A call, or a name in camelCase or snake_case. */
 const API_NAME = /\w\(\)|\w::\w|[a-z][A-Z][a-z]|[a-z]_[a-z]/;
+const CAMEL_CASE = /\b[A-Za-z][a-z]+[A-Z][A-Za-z]*/g;
 /** A number after one of these words is a name. Any other number is the reader's own. */
 const NUMBERED = new Set(["error", "code", "kip", "acks"]);
 /** "What is the best way to ..." has more terms than this, and wants no definition. */
@@ -55,6 +56,8 @@ export class QueryReader {
     this.defining = index.defining;
     /** @private */
     this.vocabulary = vocabularyOf(index);
+    /** @private */
+    this.camelCaseNames = camelCaseNamesOf(index);
     /** @private @type {Phrases<Word[]>} a client or a platform is replaced by no words */
     this.replacements = new Phrases();
     const platforms = index.uncovered.flatMap((subject) => subject.platforms);
@@ -75,7 +78,7 @@ export class QueryReader {
     const cleaned = NOISE.reduce((rest, noise) => rest.replace(noise, " "), text);
     const parts = this.replacements.split(this.analyzer.words(cleaned));
     const words = parts.flatMap((part) => part.value ?? part.words)
-      .map((word) => this.corrected(word, word.end === cleaned.length));
+      .flatMap((word) => this.corrected(word, word.end === cleaned.length));
     const typed = this.analyzer.words(text);
     const tokens = withoutOwnNumbers(this.analyzer.tokens(words));
     const isDefining = this.defining.some((phrase) => text.toLowerCase().includes(phrase));
@@ -92,18 +95,22 @@ export class QueryReader {
   }
 
   /**
-   * Takes an unknown English word for the start of a known one, or for a typo.
+   * Takes an unknown English word for a name without its capitals, for the start of a known word,
+   * or for a typo.
    * @private
    * @param {Word} word
    * @param {boolean} isUnfinished
-   * @returns {Word}
+   * @returns {Word[]}
    */
   corrected(word, isUnfinished) {
     const isKnown = this.analyzer.tokens([word]).every(({ term }) => this.corpus.has(term));
-    if (isKnown || this.vocabulary.includes(word.text)) return word;
+    if (isKnown) return [word];
+    const name = this.camelCaseNames.get(word.text);
+    if (name) return this.analyzer.words(name);
+    if (this.vocabulary.includes(word.text)) return [word];
     const completion = isUnfinished && this.vocabulary.find((each) => each.startsWith(word.text));
     const text = completion || this.nearest(word.text);
-    return { ...word, text, stem: stem(text) };
+    return [{ ...word, text, stem: stem(text) }];
   }
 
   /**
@@ -139,4 +146,13 @@ function vocabularyOf({ entries, synonyms, uncovered }) {
   const counts = new Map();
   for (const word of text.match(/[a-z]+/g) ?? []) counts.set(word, (counts.get(word) ?? 0) + 1);
   return [...counts].sort((a, b) => b[1] - a[1]).map(([word]) => word);
+}
+
+/**
+ * Returns names such as "WebAssembly", which are indexed as several words, by their lower case.
+ * @param {Index} index
+ */
+function camelCaseNamesOf({ entries }) {
+  const names = entries.flatMap(({ title, text }) => `${title} ${text}`.match(CAMEL_CASE) ?? []);
+  return new Map(names.map((name) => [name.toLowerCase(), name]));
 }

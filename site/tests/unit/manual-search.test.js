@@ -7,7 +7,8 @@ import { test } from "node:test";
 import { Search } from "../../js/search/rank.js";
 import { searchIndex } from "../support/search.js";
 
-const search = new Search(await searchIndex("manual"));
+const index = await searchIndex("manual");
+const search = new Search(index);
 
 const places = (query) => search.find(query).found.map(({ entry }) => entry.href);
 
@@ -25,6 +26,19 @@ test("a task finds its section among the first three results", () => {
   })) assert.ok(places(query).slice(0, 3).includes(place), `${query}: ${places(query)}`);
 });
 
+test("each page is found by its title", () => {
+  for (const { title, href } of index.entries.filter(({ kind }) => kind === "page")) {
+    assert.ok(places(title).slice(0, 3).includes(href), title);
+  }
+});
+
+test("a name with capitals inside is also found in lower case", () => {
+  for (const name of ["PowerPoint", "WebAssembly", "CreateTopics"]) {
+    assert.notDeepEqual(places(name), [], name);
+    assert.deepEqual(places(name.toLowerCase()), places(name));
+  }
+});
+
 test("a flag, a setting or an attribute finds the table that defines it first", () => {
   for (const [name, place] of Object.entries({
     "--fail-on": "audit.html#flags",
@@ -33,16 +47,18 @@ test("a flag, a setting or an attribute finds the table that defines it first", 
   })) assert.equal(places(name)[0], place, name);
 });
 
-test("a question about Kafka itself finds the course's answer among the first three", () => {
-  for (const [query, id] of Object.entries({
-    "duplicate messages": "duplicates",
-    "consumer lag keeps growing": "growing-lag",
-    "message order": "order",
-  })) assert.ok(places(query).slice(0, 3).includes(`../en/questions.html#${id}`), query);
+test("what the course answers is among the first three results", () => {
+  for (const [query, place] of Object.entries({
+    "duplicate messages": "questions.html#duplicates",
+    "consumer lag keeps growing": "questions.html#growing-lag",
+    "high watermark": "glossary.html#term-high-watermark",
+    "share link": "playground.html#sharing",
+  })) assert.ok(places(query).slice(0, 3).includes(`../en/${place}`), query);
 });
 
-test("a subject of both the manual and the course finds the manual first", () => {
+test("only a definition may precede the manual's own section on a subject", () => {
   for (const query of ["retention", "transactions", "consumer groups"]) {
-    assert.doesNotMatch(places(query)[0], /questions\.html/, query);
+    const first = places(query).find((place) => !place.includes("glossary.html"));
+    assert.doesNotMatch(first, /^\.\./, query);
   }
 });
