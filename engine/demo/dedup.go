@@ -1,6 +1,8 @@
 package demo
 
 import (
+	"math"
+
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/step"
@@ -8,6 +10,28 @@ import (
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
 )
+
+func init() {
+	register(definition{
+		Spec: Spec{
+			Name: "dedup", Commands: []string{"idem-demo", "dedup-demo"}, Function: "dedupDemo",
+			GoldenName: "07-idem",
+			Summary:    "show how an idempotent producer avoids duplicates",
+			Flags: []Flag{
+				{Name: "pid", JSON: "pid", Kind: KindInt, Default: "1000", Golden: "1000",
+					Max:  math.MaxInt64 - 1,
+					Help: "producer id; the \"limits\" section also uses the next id"},
+				{Name: "seq", JSON: "seq", Kind: KindRange, Default: "7..9", Golden: "7..9",
+					Max: 9999, Help: "first and last sequence number of the batch whose ack is lost"},
+				{Name: "resend", JSON: "resend", Kind: KindBool, Default: "false", Golden: "true",
+					Help: "also resend the batch whose ack is lost"},
+			},
+		},
+		position: 2,
+		run:      dedupDemo,
+		english:  dedupEnglish,
+	})
+}
 
 // dedup is the state of chapter 7's demo: one producer on one partition.
 type dedup struct {
@@ -34,7 +58,7 @@ func newDedup(e *env, sub string, segmentBytes int64) *dedup {
 	c := e.start(sub, segmentBytes)
 	d := &dedup{env: e, node: c.Leader(), client: newClient(c),
 		batches: map[batch.Producer]sim.Outgoing{}}
-	e.story.Skip() // the client's start: it is this demo that gives the batches their producer ids
+	e.story.skip() // the client's start: it is this demo that gives the batches their producer ids
 	return d
 }
 
@@ -55,8 +79,9 @@ func (d *dedup) sendWith(faults sim.Faults, pid int64, first, last int32) answer
 	if d.batches[by].ID == 0 {
 		d.batches[by] = d.client.Adopt(d.batch(by, int(last-first)+1, stateAcknowledged))
 	}
-	if d.story.NumberRecords(int64(first)); pid != d.o.PID { // a new process repeats the lost batch
-		d.story.NumberRecords(int64(d.o.SeqFirst))
+	d.story.numberRecords(int64(first))
+	if pid != d.o.PID { // a new process repeats the lost batch
+		d.story.numberRecords(int64(d.o.SeqFirst))
 	}
 	a := d.env.send(d.client, d.node, partition.AcksLeader, d.batches[by], faults)
 	a.claim(a.judged.Verdict != "", "a batch with a producer id gets a sequence check")
@@ -217,4 +242,72 @@ func (d *dedup) restart() *Section {
 	s.say("resend", "ส่ง seq {seq} ซ้ำหลัง restart → {verdict} · offset เดิม {offsets}",
 		seqRange(last, last), a.judged.Verdict, offsets(a.judged.BaseOffset, a.judged.LastOf))
 	return s
+}
+
+var dedupEnglish = translation{lines: dedupEnglishLines,
+	alignment: map[string]string{"window": "rlrl"}}
+
+var dedupEnglishLines = map[string]string{
+	"semantics.title":         "Three delivery guarantees",
+	"semantics.at-most-once":  "  at most once    a message may be lost, but is never sent twice",
+	"semantics.at-least-once": "  at least once   a message is never lost, but may be sent twice",
+	"semantics.exactly-once":  "  exactly once    a message is processed once and only once",
+	"semantics.difference":    "The first two are about delivery. The third is about processing.",
+
+	"window.title":      "The dedup window: {batches} batches per producer per partition",
+	"window.producer":   "The producer has id {producer} and epoch {epoch}.",
+	"window.table-head": "seq\tverdict\tbase_offset\twindow after",
+	"window.row":        "{seq}\t{verdict}\t{baseOffset}\t{window}",
+	"window.log-end":    "The log end offset is {logEnd}.",
+
+	"resend.title":       "The ack is lost, so the producer resends seq {seq}",
+	"resend.verdict":     "verdict         {verdict}, originally at offsets {offsets}",
+	"resend.base-offset": "base_offset     {baseOffset}",
+	"resend.log-end":     "log end offset  {logEnd} (unchanged)",
+	"resend.success":     "A duplicate is not an error. The broker returns the original offsets",
+	"resend.no-write":    "and writes nothing: it skips the append altogether.",
+
+	"gap.title":   "A gap: the producer skips {skipped} sequence numbers",
+	"gap.verdict": "verdict         {verdict}: expected {expected}, got {got}",
+	"gap.log-end": "log end offset  {logEnd} (unchanged)",
+	"gap.lost":    "A gap means that a write was lost, not repeated.",
+	"gap.loud":    "Sequence numbers turn that silent loss into an error,",
+	"gap.worth":   "which may be worth more than the deduplication.",
+
+	"overflow.title":  "Window overflow: an evicted batch is no longer recognised",
+	"overflow.window": "The window is now {window}.",
+	"overflow.resend": "Resending seq {seq} gives {verdict}: expected {expected}, got {got}.",
+	"overflow.limit":  "That is why max.in.flight.requests.per.connection is limited to {batches}.",
+	"overflow.beyond": "With more in flight, a batch could be evicted before its ack arrives.",
+
+	"restart.title":     "Broker restart: the window is rebuilt from the last segment",
+	"restart.producers": "The scan finds producer ids {producers}.",
+	"restart.window":    "The rebuilt window is {window}.",
+	"restart.resend":    "Resending seq {seq} gives {verdict}, originally at offsets {offsets}.",
+
+	"limits.title":        "Two limits of deduplication",
+	"limits.new-process":  "1. A restarted producer gets a new producer id.",
+	"limits.new-pid":      "   The same records with id {producer}, seq {firstSeq}: {verdict}",
+	"limits.new-base":     "   The records are all written again, from offset {baseOffset}.",
+	"limits.scope":        "   Deduplication covers one session. It never compares payloads.",
+	"limits.last-segment": "2. The scan at startup sees only the last segment.",
+	"limits.small-segments": "   With segment.bytes={segmentBytes}, {batches} batches fill " +
+		"{segments} segments.",
+	"limits.before":      "   Window before the restart: {window}",
+	"limits.after":       "   Window after the restart:  {window}",
+	"limits.narrowed":    "   It shrinks from {before} to {after}. A batch in an older segment",
+	"limits.rolled-away": "   was recognised before the restart, and is not after it.",
+
+	"transactions.title": "Transactions: described here, but not implemented",
+	"transactions.not-exactly-once": "Deduplication is not exactly-once. Transactions also need " +
+		"a coordinator,",
+	"transactions.state-topic": "the internal topic __transaction_state, and control records.",
+	"transactions.replication": "All of that builds on the replication in chapter 8.",
+	"transactions.three-lines": "With transactions, a log has three marks: LEO >= HW >= LSO.",
+	"transactions.leo":         "  LEO  the next offset to be written",
+	"transactions.hw":          "  HW   the end of the committed records; read_uncommitted stops here",
+	"transactions.lso":         "  LSO  the first open transaction; read_committed stops here",
+	"transactions.built":       "kaen-log implements the first two.",
+	"transactions.result":      "Exactly-once is about the result at a sink that deduplicates.",
+	"transactions.destination": "It does not cover charging a card or sending an SMS.",
 }

@@ -1,2 +1,6 @@
-// Package demo holds the three demos and the one shape of a run.
+// Package demo has the demos: short runs of the broker that print what happened.
+//
+// Each demo is one file, such as produce.go, which registers its names, its flags, its code and its
+// English text. The command line, the wasm modules, the HTTP API and the elements all follow from
+// that table. site/docs/contributing.md has the steps for adding a demo.
 package demo

@@ -46,7 +46,7 @@ func (d *dedup) olderSegments(s *Section) {
 	for seq := range int32(smallBatches) {
 		small.append(d.o.PID, seq, seq)
 	}
-	d.story.Skip() // the section is about the restart
+	d.story.skip() // the section is about the restart
 	segments, before := len(small.node.Log().Segments()), small.windowNow()
 	small.reopen()
 	after := small.windowNow()

@@ -13,12 +13,32 @@ import (
 	"kaenlog/engine/wire"
 )
 
-// produceDemo is chapter 3: from a frame to its answer.
+func init() {
+	register(definition{
+		Spec: Spec{
+			Name: "produce", Commands: []string{"produce-demo"}, Function: "produceDemo",
+			GoldenName: "03-produce",
+			Summary:    "trace a Produce request, from its bytes to the response",
+			Flags: []Flag{
+				AcksFlag("acks for the \"offsets\" section; all is the same as -1"),
+				{Name: "batches", JSON: "batches", Kind: KindInt, Default: "3", Golden: "3",
+					Min: 1, Max: 64, Help: "number of batches to send in the \"offsets\" section"},
+				{Name: "truncate-tail", JSON: "truncateTail", Kind: KindBool, Default: "false",
+					Golden: "true", Help: "also simulate a torn write, then truncate it in recovery"},
+			},
+		},
+		position: 1,
+		run:      produceDemo,
+		english:  produceEnglish,
+	})
+}
+
+// produceDemo is chapter 3. It follows a Produce request from its frame to its response.
 func produceDemo(e *env) []*Section {
 	c := e.start("", 0)
 	client := newClient(c)
-	e.story.Skip() // the producer's start belongs to no section
-	e.story.NumberRecords(1)
+	e.story.skip() // the producer's start belongs to no section
+	e.story.numberRecords(1)
 	sections := []*Section{e.end(frameSection(e)), e.end(headerSection(e)), e.end(lengthSection(c)),
 		e.end(offsetsSection(e, client, c.Leader())), e.end(acksSection(e, client, c.Leader()))}
 	if e.o.TruncateTail {
@@ -247,4 +267,64 @@ func acksClaims(acks int16, a answer) {
 		a.claim(a.wrote(0) && a.code == kerr.InvalidRequiredAcks && a.base == -1,
 			"other acks are refused and write nothing")
 	}
+}
+
+var produceEnglish = translation{lines: produceEnglishLines,
+	alignment: map[string]string{"offsets": "rrrrr", "acks": "rlrr"}}
+
+var produceEnglishLines = map[string]string{
+	"frame.title": "One frame: the first {routeBytes} bytes are enough to route it",
+	"frame.size": "The frame is {frameBytes} bytes: a {lengthBytes}-byte length and " +
+		"{payloadBytes} bytes of payload.",
+	"frame.field-client-id": "  {from}..    client_id       " +
+		"NULLABLE_STRING: an i16 length, then the bytes",
+
+	"header-v2.title": "The trap in header v2",
+	"header-v2.sizes": "Header v1 is {v1Bytes} bytes long and header v2 is {v2Bytes}.",
+	"header-v2.difference": "The difference of {bytes:byte} is an empty TAG_BUFFER " +
+		"(the unsigned varint {tagValue}).",
+	"header-v2.payloads":      "The whole payload is {v1Bytes} bytes with v1 and {v2Bytes} with v2.",
+	"header-v2.rendered-page": "Kafka's protocol page shows v2 just like v1, with no TAG_BUFFER,",
+	"header-v2.json-source":   "but RequestHeader.json declares flexibleVersions 2+. Trust the JSON.",
+	"header-v2.varints":       "Protocol varints are unsigned; record varints use zigzag encoding.",
+	"header-v2.decoded":       "Decoding v2 gives correlation_id {correlationId}, acks {acks}.",
+
+	"length-check.title":    "Check the length before allocating memory",
+	"length-check.too-long": "A frame that claims {size} bytes is refused: {error}",
+	"length-check.short":    "A frame that claims {announced} bytes but has {actual}: {error}",
+	"length-check.check-first": "The other side chooses the length, so check it before " +
+		"you allocate.",
+
+	"offsets.title":      "The broker assigns offsets, with one response per batch",
+	"offsets.acks":       "This section uses acks={acks}.",
+	"offsets.table-head": "batch\trecords\tbase_offset\tlog end after\terror",
+	"offsets.row":        "{batch}\t{records}\t{baseOffset}\t{logEnd}\t{error}",
+	"offsets.log-end":    "The log end offset is now {logEnd}.",
+	"offsets.per-batch":  "base_offset belongs to the batch. Each record adds its offset_delta.",
+
+	"acks.title":         "acks changes when the broker responds, never what it writes",
+	"acks.table-head":    "acks\tresponse\tlog end before\tafter",
+	"acks.row-no-answer": "{acks}\tnone is sent\t{logEndBefore}\t{logEndAfter}",
+	"acks.row-ok":        "{acks}\tok, base_offset {baseOffset}\t{logEndBefore}\t{logEndAfter}",
+	"acks.row-error":     "{acks}\t{error}\t{logEndBefore}\t{logEndAfter}",
+	"acks.acks-0":        "acks=0 writes to disk like the others. The producer is just not told.",
+	"acks.acks-2":        "acks=2 is invalid. It is refused before the write, so the log end stays.",
+	"acks.gate":          "acks=-1 returns {error}, because the replica check in",
+	"acks.gate-next":     "chapters 1 to 7 always says \"not ready\". Chapter 8 adds real replicas.",
+
+	"torn-tail.title":    "A torn tail: truncate to the last complete batch",
+	"torn-tail.before":   "Before the damage, the file is {bytes} bytes.",
+	"torn-tail.torn":     "Half a batch adds {tornBytes} bytes, which makes {bytes}.",
+	"torn-tail.reopened": "After reopening, the log end offset is {logEnd}.",
+	"torn-tail.still-long": "But the file is still {bytes} bytes, and O_APPEND writes at " +
+		"its very end.",
+	"torn-tail.why-cut":         "Without truncation, the next batch would land after the garbage.",
+	"torn-tail.scanned":         "Recovery scans {batches:batch}.",
+	"torn-tail.last-valid":      "The last complete batch ends at offset {offset}.",
+	"torn-tail.last-valid-none": "No batch is complete.",
+	"torn-tail.kept":            "It keeps {keptBytes} bytes and drops {droppedBytes}.",
+	"torn-tail.size-after":      "The file is now {bytes} bytes.",
+	"torn-tail.appendable":      "The next batch is appended at offset {offset}, with no gap.",
+	"torn-tail.kafka-rule": "Kafka's rule is the same: a batch must fit in the file " +
+		"and match its CRC.",
 }

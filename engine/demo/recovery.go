@@ -1,14 +1,27 @@
 package demo
 
-// recoveryDemo shows both recoveries, from runs of the other two demos with their default
-// flags: what leads there runs and is not printed.
+func init() {
+	register(definition{
+		Spec: Spec{
+			Name: "recovery", Commands: []string{"recovery-demo"}, Function: "recoveryDemo",
+			GoldenName: "recovery",
+			Summary:    "show recovery: truncate a torn tail, rebuild producer state",
+		},
+		position: 3,
+		run:      recoveryDemo,
+		english:  mergeTranslations(produceEnglish, dedupEnglish),
+	})
+}
+
+// recoveryDemo runs the other two demos with their default flags, and prints only the section of
+// each that is about recovery.
 func recoveryDemo(e *env) []*Section {
-	produce := e.below("produce", "produce", "torn-tail", Set{"truncate-tail", "true"})
+	produce := e.nested("produce", "produce", "torn-tail", Set{"truncate-tail", "true"})
 	defer func() { e.open = append(e.open, produce.open...) }()
 	sections := produceDemo(produce)
 	torn := sections[len(sections)-1]
 
-	dedup := e.below("", "dedup", "restart")
+	dedup := e.nested("", "dedup", "restart")
 	defer func() { e.open = append(e.open, dedup.open...) }()
 	d := newDedup(dedup, "idem", 0)
 	d.window()

@@ -8,7 +8,7 @@ import (
 
 // Run is the one shape of a demo's result, for --format json, JavaScript and HTTP alike.
 type Run struct {
-	Demo     string        // the spec's Name: "produce", "dedup" or "recovery"
+	Demo     string        // the spec's Name, such as "produce"
 	Flags    []Value       // every flag of the demo, by its JSON name, in the spec's order
 	Golden   bool          // the flags are those of the golden file
 	Sections []Section     // in the order in which they are printed

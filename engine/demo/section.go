@@ -76,6 +76,10 @@ func textOf(v any) string {
 
 func decimal(n int64) string { return strconv.FormatInt(n, 10) }
 
+func list(words []string) string { return "[" + strings.Join(words, " ") + "]" }
+
+func offsets(first, last int64) string { return decimal(first) + ".." + decimal(last) }
+
 // column is one column of a table as the golden output lays it out: the head with the gap
 // before it, where its cells end counted from the column before, and for a left-aligned
 // column where they begin.

@@ -19,74 +19,90 @@ func StoryFlag() Flag {
 		Help: "add messages, state changes and narration to the JSON"}
 }
 
-func newStory(o Options) *teller {
+// narrator builds a run's story, which a page draws. It is an interface so that the linker can
+// leave the story and the model out of a program that calls only DoInMemory.
+type narrator interface {
+	// newCluster returns a cluster, and a function that makes the story follow it from then on.
+	newCluster(cfg sim.Config) (_ *step.Cluster, follow func())
+
+	// numberRecords sets the number by which the story calls the next record.
+	numberRecords(first int64)
+
+	// skip leaves out the events so far, and keeps only the state that they have led to.
+	skip()
+
+	// endSection assigns the events since the last section to the section that has just ended.
+	endSection()
+
+	json() []byte
+}
+
+func narratorFor(o Options) narrator {
 	if !o.Story {
-		return &teller{}
+		return noNarrator{}
 	}
-	return &teller{Story: story.New(narration.Language{Thai: !o.English}, maxStoryBytes)}
+	return &storyNarrator{story: story.New(narration.Language{Thai: !o.English}, maxStoryBytes)}
 }
 
-// end gives a finished section the events since the last one.
-func (e *env) end(s *Section) *Section {
-	if e.only == "" || e.only == s.ID {
-		e.story.pause()
-		e.story.EndStep()
-	} else {
-		e.story.Skip()
-	}
-	return s
-}
+// noNarrator is the narrator of a run without a story.
+type noNarrator struct{}
 
-func (e *env) storyJSON() []byte {
-	if e.story.Story == nil {
-		return nil
-	}
-	return jsonenc.Append(nil, e.story.JSON())
+func (noNarrator) newCluster(cfg sim.Config) (*step.Cluster, func()) {
+	return step.New(cfg), func() {}
 }
+func (noNarrator) numberRecords(int64) {}
+func (noNarrator) skip()               {}
+func (noNarrator) endSection()         {}
+func (noNarrator) json() []byte        { return nil }
 
-// teller follows one of a demo's clusters at a time. Its Story is nil unless it was asked for.
-type teller struct {
-	*story.Story
+// storyNarrator follows one of a demo's clusters at a time.
+type storyNarrator struct {
+	story   *story.Story
 	cluster *step.Cluster
 	model   *model.Model // of cluster
 }
 
-// pause brings the story up to date.
-func (t *teller) pause() {
-	if t.cluster != nil {
-		t.cluster.Pause()
+func (n *storyNarrator) newCluster(cfg sim.Config) (*step.Cluster, func()) {
+	m := model.New()
+	cfg.Observe = func(e event.Event) { n.observe(m, e) }
+	c := step.New(cfg)
+	return c, func() {
+		n.catchUp()
+		n.cluster = c
+		n.model = m
+		n.story.Begin(m)
 	}
-}
-
-// Skip is that of the story.
-func (t *teller) Skip() {
-	t.pause()
-	t.Story.Skip()
 }
 
 // observe applies an event to the model of its cluster. The story only sees the events of the
 // cluster that it follows.
-func (t *teller) observe(m *model.Model, e event.Event) {
+func (n *storyNarrator) observe(m *model.Model, e event.Event) {
 	var follower *story.Story
-	if m == t.model {
-		follower = t.Story
+	if m == n.model {
+		follower = n.story
 	}
 	follower.Before(e)
 	m.Apply(e, follower.LogObserver())
 	follower.After(e)
 }
 
-// newCluster returns a cluster, and a function that follows it from then on.
-func (t *teller) newCluster(cfg sim.Config) (_ *step.Cluster, follow func()) {
-	m := model.New()
-	if t.Story != nil {
-		cfg.Observe = func(e event.Event) { t.observe(m, e) }
-	}
-	c := step.New(cfg)
-	return c, func() {
-		t.pause()
-		t.cluster = c
-		t.model = m
-		t.Begin(m)
+// catchUp makes the cluster emit the events that bring the story up to date.
+func (n *storyNarrator) catchUp() {
+	if n.cluster != nil {
+		n.cluster.Pause()
 	}
 }
+
+func (n *storyNarrator) numberRecords(first int64) { n.story.NumberRecords(first) }
+
+func (n *storyNarrator) skip() {
+	n.catchUp()
+	n.story.Skip()
+}
+
+func (n *storyNarrator) endSection() {
+	n.catchUp()
+	n.story.EndStep()
+}
+
+func (n *storyNarrator) json() []byte { return jsonenc.Append(nil, n.story.JSON()) }

@@ -19,12 +19,12 @@ func TornLog() (log, next []byte, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	e := newEnv(o)
-	e.root = "data"
+	e := newEnv(o, noNarrator{})
+	e.root = defaultDir
 	if e.fs, err = vfs.NewMemory(); err != nil {
 		return nil, nil, err
 	}
-	err = unlessAborted(func() {
+	err = catchAbort(func() {
 		c := e.start("", 0)
 		client, node := newClient(c), c.Leader()
 		offsetsSection(e, client, node)

@@ -20,7 +20,7 @@ import (
 func TestEveryFrameOfTheDemosIsOneForFranzGo(t *testing.T) {
 	for _, spec := range Specs() {
 		requests, responses := 0, 0
-		e := newEnv(goldenOptions(t, spec))
+		e := newEnv(goldenOptions(t, spec), noNarrator{})
 		e.tap = func(sent bool, frame []byte) {
 			if sent {
 				requests++
@@ -30,7 +30,7 @@ func TestEveryFrameOfTheDemosIsOneForFranzGo(t *testing.T) {
 				witnessResponse(t, frame)
 			}
 		}
-		if _, err := e.runInMemory(spec.Name); err != nil {
+		if _, err := e.runInMemory(spec); err != nil {
 			t.Fatal(err)
 		}
 		if requests < 7 || responses < 5 {

@@ -1,40 +1,31 @@
-// Package golden holds the golden output of the three demos, byte for byte. Tests and the
-// site read it; the programs that print the demos may not import it, so that nothing they
-// print can come from here.
+// Package golden has the golden output of the demos, byte for byte: NAME.txt in Thai, and
+// en/NAME.txt in English. Tests and the site builder read it. The programs that print the demos
+// must not import it, so that nothing that they print can come from here.
 package golden
 
-import "embed"
+import (
+	"embed"
+	"io/fs"
+	"strings"
+)
 
-//go:embed 03-produce.txt
-var produce string
+//go:embed *.txt en/*.txt
+var files embed.FS
 
-//go:embed 07-idem.txt
-var idem string
+// Names returns the names of the golden files in sorted order, without ".txt".
+func Names() []string {
+	names, _ := fs.Glob(files, "*.txt") // it fails only for a malformed pattern
+	for i, name := range names {
+		names[i] = strings.TrimSuffix(name, ".txt")
+	}
+	return names
+}
 
-//go:embed recovery.txt
-var recovery string
-
-//go:embed en/*.txt
-var english embed.FS
-
-// English returns the English counterpart of Text.
-func English(name string) string {
-	text, _ := english.ReadFile("en/" + name + ".txt")
+// Text returns the Thai golden file with this name, or "" if there is none.
+func Text(name string) string {
+	text, _ := files.ReadFile(name + ".txt")
 	return string(text)
 }
 
-// Names gives the names of the golden files, without ".txt", in the order of the course.
-func Names() []string { return []string{"03-produce", "07-idem", "recovery"} }
-
-// Text gives the golden file of this name; "" when there is none.
-func Text(name string) string {
-	switch name {
-	case "03-produce":
-		return produce
-	case "07-idem":
-		return idem
-	case "recovery":
-		return recovery
-	}
-	return ""
-}
+// English returns the English counterpart of Text.
+func English(name string) string { return Text("en/" + name) }
