@@ -25,8 +25,8 @@ import (
 // below its own. A package that is not here has no place yet.
 var layers = []string{
 	"audit workshop",
-	"internal/cliargs",
-	"cli",
+	"cli democli",
+	"internal/cliargs internal/demojson",
 	"internal/workshop",
 	"internal/workshop/level internal/workshop/picture",
 	"internal/workshop/world",
@@ -91,7 +91,7 @@ var mayImport = map[string]struct {
 	"syscall": {[]string{"scripts/", "engine/vfs", "engine/internal/storage/oserr"},
 		"the engine runs on any file system; use vfs.FS"},
 	"syscall/js": {[]string{"wasm/bridge", "wasm/internal/lesson", "wasm/edge", "wasm/inspector",
-		"scripts/site/toolchain/probe"},
+		"wasm/internal/demos", "wasm/internal/host", "scripts/site/toolchain/probe"},
 		"let wasm/bridge talk to JavaScript"},
 	"math/rand": {[]string{"scripts/"},
 		"a run is the same every time: no random source"},
@@ -130,6 +130,10 @@ var tooBig = map[string]map[string]string{
 		"crypto":        "compare bytes; the page has crypto.subtle for a digest",
 		"crypto/sha256": "compare bytes; the page has crypto.subtle for a digest",
 		"log/slog":      "return the error",
+	},
+	"./wasm/demos": {
+		"kaenlog/engine/cli":      "its tables are initialised even if unused: use engine/democli",
+		"kaenlog/engine/scenario": "a quote runs only demos",
 	},
 	"./wasm/audit":     {"net/http": "a paste is never sent"},
 	"./wasm/inspector": {"net/http": "the files are never uploaded"},

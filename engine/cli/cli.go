@@ -16,6 +16,7 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
+	"kaenlog/engine/internal/cliargs"
 	"kaenlog/engine/scenario"
 	"kaenlog/engine/vfs"
 )
@@ -149,8 +150,8 @@ func unknownCommand(word string, others []Other) Result {
 }
 
 func runCommand(spec demo.Spec, command string, args []string, env Env) Result {
-	words, err := read(spec, args)
-	if err == nil && words.help {
+	words, err := cliargs.Read(syntaxOf(spec), args)
+	if err == nil && words.Help {
 		return Result{Stdout: []byte(commandHelp(spec))}
 	}
 	if err != nil {
@@ -162,7 +163,7 @@ func runCommand(spec demo.Spec, command string, args []string, env Env) Result {
 	if isTool(spec) {
 		return runTool(spec, words, env)
 	}
-	run, err := env.Demo(spec, words.given)
+	run, err := env.Demo(spec, words.Given)
 	bad, isFlag := errors.AsType[*demo.FlagError](err)
 	switch {
 	case isFlag:
@@ -172,7 +173,7 @@ func runCommand(spec demo.Spec, command string, args []string, env Env) Result {
 		return Result{Exit: ExitFailed, Stderr: what}
 	}
 	var out []byte
-	if words.json {
+	if words.JSON {
 		out = append(AppendRun(out, run), '\n')
 	} else {
 		out = append(out, run.Text()...)

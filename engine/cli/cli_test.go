@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/cliargs"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
@@ -150,7 +151,7 @@ func TestHelpShowsEveryFlagWithItsBoundsAndDefault(t *testing.T) {
 			}
 			text := string(Run([]string{"help", c}, Env{}).Stdout)
 			for _, f := range spec.Flags {
-				want := []string{"--" + f.Name + placeholder(f), f.Help}
+				want := []string{"--" + f.Name + cliargs.Placeholder(f), f.Help}
 				if f.Kind == demo.KindInt || f.Kind == demo.KindRange {
 					want = append(want, f.Allowed()+", default "+f.Default)
 				}

@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
+	"kaenlog/engine/internal/cliargs"
 )
 
 // filter selects what dump lists and what verify counts. The zero value selects everything.
@@ -22,18 +23,18 @@ type filter struct {
 }
 
 // newFilter reads flags whose values were already validated.
-func newFilter(w words) filter {
+func newFilter(w cliargs.Args) filter {
 	f := filter{to: math.MaxInt64}
 	for name, field := range map[string]*int64{
 		"from-offset": &f.from, "to-offset": &f.to, "producer": &f.producer,
 	} {
-		if text, ok := w.value(name); ok {
+		if text, ok := w.Value(name); ok {
 			*field, _ = demo.Int(text)
 			f.active = true
 		}
 	}
-	_, f.byProducer = w.value("producer")
-	if key, ok := w.value("key"); ok {
+	_, f.byProducer = w.Value("producer")
+	if key, ok := w.Value("key"); ok {
 		f.active, f.keys = true, map[string]bool{key: true}
 		digits, isHex := strings.CutPrefix(key, "0x")
 		if raw, err := hex.DecodeString(digits); isHex && err == nil {

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"kaenlog/engine/internal/cliargs"
 	"kaenlog/engine/vfs"
 )
 
@@ -207,17 +208,17 @@ func speaksWell(t *testing.T, args []string, r ran) {
 }
 
 // spoken takes the words apart as the command does, whose own tests hold that.
-func spoken(args []string) words {
+func spoken(args []string) cliargs.Args {
 	spec, ok := specOf(args[0])
 	if !ok {
-		return words{}
+		return cliargs.Args{}
 	}
-	w, _ := read(spec, args[1:])
+	w, _ := cliargs.Read(syntaxOf(spec), args[1:])
 	return w
 }
 
-func asksForJSON(args []string) bool { return spoken(args).json }
-func asksForHelp(args []string) bool { return spoken(args).help }
+func asksForJSON(args []string) bool { return spoken(args).JSON }
+func asksForHelp(args []string) bool { return spoken(args).Help }
 
 func isDemo(args []string) bool {
 	spec, ok := specOf(args[0])
@@ -253,7 +254,7 @@ func changesNothingElse(t *testing.T, args []string, before map[string]string, r
 
 func asksForDry(args []string) bool {
 	w := spoken(args)
-	return w.on("dry-run")
+	return w.On("dry-run")
 }
 
 // Invariants: the output is valid JSON that reads as the input, with U+FFFD for each byte that is

@@ -3,6 +3,7 @@ package cli
 import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
+	"kaenlog/engine/internal/demojson"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/trace"
 )
@@ -17,47 +18,16 @@ import (
 //
 // Keys stand in this order; those of flags, values and events in the order of their table.
 // Numbers past 2^53 - 1 on either side are decimal strings. "story" follows, if the run has one.
-func AppendRun(dst []byte, r *demo.Run) []byte {
-	var sections jsonenc.List
-	for _, s := range r.Sections {
-		var lines jsonenc.List
-		for _, l := range s.Lines {
-			lines = append(lines, jsonenc.Object{"id", l.ID, "text", l.Text,
-				"values", valuesObject(l.Values)})
-		}
-		sections = append(sections, jsonenc.Object{"id", s.ID, "title", s.Title, "lines", lines})
-	}
-	run := jsonenc.Object{"demo", r.Demo, "flags", valuesObject(r.Flags), "golden", r.Golden,
-		"sections", sections, "events", eventList(r.Events)}
-	if r.Story != nil {
-		run = append(run, "story", jsonenc.Raw(r.Story))
-	}
-	return jsonenc.Append(dst, run)
-}
+func AppendRun(dst []byte, r *demo.Run) []byte { return demojson.AppendRun(dst, r) }
 
 // AppendEvents appends a trace as a JSON array, as it stands in a run.
 func AppendEvents(dst []byte, events []trace.Entry) []byte {
-	return jsonenc.Append(dst, eventList(events))
-}
-
-func eventList(events []trace.Entry) (list jsonenc.Array) {
-	for _, e := range events {
-		list.AddEntry(e)
-	}
-	return list
+	return jsonenc.Append(dst, demojson.Events(events))
 }
 
 // AppendValues appends named values as a JSON object, in their order.
 func AppendValues(dst []byte, values []demo.Value) []byte {
-	return jsonenc.Append(dst, valuesObject(values))
-}
-
-func valuesObject(values []demo.Value) jsonenc.Object {
-	o := make(jsonenc.Object, 0, 2*len(values))
-	for _, v := range values {
-		o = append(o, v.Name, v.V)
-	}
-	return o
+	return jsonenc.Append(dst, demojson.Values(values))
 }
 
 // AppendItems appends the JSON items of klog dump for whatever visit reports to v, separated by

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/cliargs"
 	"kaenlog/engine/scenario"
 	"kaenlog/engine/vfs"
 )
@@ -78,20 +79,20 @@ func playNotes(file string, s *scenario.Session) string {
 	return b.String()
 }
 
-func (env Env) play(w words) Result {
-	v, err := playSpec.Read(w.given)
+func (env Env) play(w cliargs.Args) Result {
+	v, err := playSpec.Read(w.Given)
 	if bad, ok := errors.AsType[*demo.FlagError](err); ok {
 		return wrong("play: "+flagMessage("--"+bad.Field, bad), usageLine(playSpec))
 	}
-	file, interactive := "-", len(w.paths) == 0 && env.Prompt != nil
-	if len(w.paths) > 0 {
-		file = w.paths[0]
+	file, interactive := "-", len(w.Paths) == 0 && env.Prompt != nil
+	if len(w.Paths) > 0 {
+		file = w.Paths[0]
 	}
 	switch {
-	case interactive && (w.format != "text" || v["check"] != ""),
-		len(w.paths) == 0 && env.OpenScript == nil:
+	case interactive && (w.Format != "text" || v["check"] != ""),
+		len(w.Paths) == 0 && env.OpenScript == nil:
 		return wrong("play: missing FILE", usageLine(playSpec))
-	case !w.json && (v.Bool("story") || v["goal"] != ""):
+	case !w.JSON && (v.Bool("story") || v["goal"] != ""):
 		return wrong("play: --story and --goal need --format json", usageLine(playSpec))
 	case file == "-" && v["check"] == "-":
 		return wrong("play: standard input can be read only once", usageLine(playSpec))
@@ -99,7 +100,7 @@ func (env Env) play(w words) Result {
 		return wrong("play: "+PathFault("FILE", file), usageLine(playSpec))
 	}
 	var r Result
-	if err := env.playInto(&r, file, interactive, w.format, v); err != nil {
+	if err := env.playInto(&r, file, interactive, w.Format, v); err != nil {
 		r.Exit, r.Stderr = ExitFailed, r.Stderr+"klog: play: "+OneLine(err.Error())+"\n"
 	}
 	return r

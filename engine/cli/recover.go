@@ -5,6 +5,7 @@ import (
 	"io/fs"
 
 	"kaenlog/engine/inspect"
+	"kaenlog/engine/internal/cliargs"
 	"kaenlog/engine/segment"
 )
 
@@ -13,19 +14,19 @@ var salvagedShape = shape{"salvaged", "", []named{{"segments", ": segments ", fa
 	{"skippedBytes", ", skipped bytes ", false}, {"lostOffsets", ", lost offsets ", true}}}
 
 // recover runs the recover command. It returns why it failed, or "".
-func (env Env) recover(w words, out *report) string {
-	t, err := env.target(w.paths[0])
+func (env Env) recover(w cliargs.Args, out *report) string {
+	t, err := env.target(w.Paths[0])
 	if err != nil {
 		return describe(t, err)
 	}
 	if inspect.ListRoot(t) != nil {
 		return t.Label + " is a data directory: specify one of its partition directories"
 	}
-	if dir, ok := w.value("salvage"); ok {
+	if dir, ok := w.Value("salvage"); ok {
 		return env.salvage(t, dir, w, out)
 	}
-	dry := w.on("dry-run")
-	r, err := inspect.Repair(t, inspect.RepairOptions{DryRun: dry, Force: w.on("force"),
+	dry := w.On("dry-run")
+	r, err := inspect.Repair(t, inspect.RepairOptions{DryRun: dry, Force: w.On("force"),
 		Gap: out.Gap, Partition: true, Details: out})
 	hint := ""
 	switch {
@@ -92,12 +93,12 @@ func (r *report) repaired(p *inspect.RepairReport, dry, wholePartition bool) {
 	r.shut()
 }
 
-func (env Env) salvage(t *inspect.Target, dir string, w words, out *report) string {
+func (env Env) salvage(t *inspect.Target, dir string, w cliargs.Args, out *report) string {
 	dst, err := env.target(dir)
 	if err != nil {
 		return describe(dst, err)
 	}
-	o := inspect.SalvageOptions{DryRun: w.on("dry-run"), Force: w.on("force")}
+	o := inspect.SalvageOptions{DryRun: w.On("dry-run"), Force: w.On("force")}
 	r, err := inspect.Salvage(t, dst, o, out)
 	if err != nil {
 		text, _ := retold(dst.Label, dst.Name, err)

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/cliargs"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -30,7 +31,7 @@ func OptionMessage(spec demo.Spec, e *demo.FlagError) string {
 	}
 	what := "unknown option " + Quote(e.Field)
 	if found := option.Near(e.Field, names); len(found) > 0 {
-		return what + didYouMean(found)
+		return what + cliargs.DidYouMean(found)
 	}
 	if len(names) == 0 {
 		return what
@@ -88,12 +89,5 @@ func notPlain(r rune) bool { return r < ' ' || r > '~' }
 
 // DidYouMean names those of the words that somebody may have meant, as a question; "" for none.
 func DidYouMean(typed string, words []string) string {
-	return didYouMean(option.Near(typed, words))
-}
-
-func didYouMean(words []string) string {
-	if len(words) == 0 {
-		return ""
-	}
-	return ", did you mean " + strings.Join(words, " or ") + "?"
+	return cliargs.DidYouMean(option.Near(typed, words))
 }

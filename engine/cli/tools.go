@@ -10,6 +10,7 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
+	"kaenlog/engine/internal/cliargs"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -68,18 +69,18 @@ func commands() []demo.Spec {
 
 const pathAllowed = "the path of a file or a directory"
 
-func runTool(spec demo.Spec, w words, env Env) Result {
+func runTool(spec demo.Spec, w cliargs.Args, env Env) Result {
 	if what := usageFault(spec, w); what != "" {
 		return wrong(spec.Name+": "+what, usageLine(spec))
 	}
-	out := &report{w: env.Stdout, json: w.json, batches: spec.Name == "dump", filter: newFilter(w)}
-	out.records = out.batches && (w.on("records") || out.filter.keys != nil)
-	out.begin(spec.Name, w.paths)
+	out := &report{w: env.Stdout, json: w.JSON, batches: spec.Name == "dump", filter: newFilter(w)}
+	out.records = out.batches && (w.On("records") || out.filter.keys != nil)
+	out.begin(spec.Name, w.Paths)
 	if spec.Name == "recover" {
 		return out.result(spec.Name, env.recover(w, out))
 	}
 	var failures []string
-	for _, typed := range w.paths {
+	for _, typed := range w.Paths {
 		if out.Stop() {
 			break
 		}
@@ -91,25 +92,25 @@ func runTool(spec demo.Spec, w words, env Env) Result {
 }
 
 // usageFault returns what is wrong with a tool's arguments, or "".
-func usageFault(spec demo.Spec, w words) string {
-	_, err := spec.Read(w.given)
+func usageFault(spec demo.Spec, w cliargs.Args) string {
+	_, err := spec.Read(w.Given)
 	if bad, ok := errors.AsType[*demo.FlagError](err); ok {
 		return flagMessage("--"+bad.Field, bad)
 	}
-	if len(w.paths) == 0 {
+	if len(w.Paths) == 0 {
 		return "missing PATH: give " + pathAllowed
 	}
-	for i, typed := range w.paths {
+	for i, typed := range w.Paths {
 		if what := PathFault("PATH", typed); what != "" {
 			return what
-		} else if typed == "-" && slices.Contains(w.paths[:i], typed) {
+		} else if typed == "-" && slices.Contains(w.Paths[:i], typed) {
 			return "standard input can be read only once"
 		}
 	}
 	if f := newFilter(w); f.from > f.to {
 		return "--from-offset is greater than --to-offset"
 	}
-	if dir, ok := w.value("salvage"); ok {
+	if dir, ok := w.Value("salvage"); ok {
 		return PathFault("--salvage", dir)
 	}
 	return ""

@@ -23,22 +23,19 @@ import (
 
 	"kaenlog/engine/cli"
 	"kaenlog/wasm/bridge"
+	"kaenlog/wasm/internal/host"
 	"kaenlog/wasm/internal/inspector"
 )
 
 func main() {
 	debug.SetMemoryLimit(64 << 20) // linear memory never shrinks, so collect before it grows
-	host := js.Global().Get("klog")
-	if host.IsUndefined() {
-		host = bridge.Object(nil)
-		js.Global().Set("klog", host)
-	}
+	klog := host.Object()
 	var busy sync.Mutex
 	for name, fn := range map[string]func(a, b js.Value) ([]byte, error){
 		"report": report, "batches": at(inspector.Batches), "batch": at(inspector.Batch),
 		"sample": func(kind, _ js.Value) ([]byte, error) { return inspector.Sample(kind.String()) },
 	} {
-		host.Set(name, bridge.Func(name, func(args []js.Value) (any, error) {
+		klog.Set(name, bridge.Func(name, func(args []js.Value) (any, error) {
 			busy.Lock()
 			defer busy.Unlock()
 			args = append(args, js.Undefined(), js.Undefined())
@@ -46,11 +43,8 @@ func main() {
 			return bridge.Object(map[string]any{"json": string(json), "bytes": bridge.Bytes()}), err
 		}))
 	}
-	host.Set("version", cli.Version)
-	if ready := host.Get("ready"); ready.Type() == js.TypeFunction {
-		ready.Invoke()
-	}
-	select {}
+	klog.Set("version", cli.Version)
+	host.Serve(klog)
 }
 
 func report(list, progress js.Value) (_ []byte, err error) {

@@ -21,6 +21,7 @@
 //	klog.check(exercise)           -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.playLine(words, read)     -> as run: "klog play", for the package's command
 //	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
+//	klog.parseDemo(line), klog.runDemo(line) -> as in wasm/demos, for <klog-quote>
 //	klog.version                   -> string
 //
 // The name is a demo's ("produce") or its function's ("produceDemo"), or an experiment's; options
@@ -38,6 +39,8 @@ import (
 	"kaenlog/engine/scenario"
 	"kaenlog/wasm/api"
 	"kaenlog/wasm/bridge"
+	"kaenlog/wasm/internal/demos"
+	"kaenlog/wasm/internal/host"
 )
 
 // Handler answers a call that has bytes and an object of texts, with JSON.
@@ -64,52 +67,46 @@ var ballast = make([]byte, 16<<20)
 // Serve exports the engine's functions and some more, and never returns.
 func Serve(more map[string]Handler) {
 	defer runtime.KeepAlive(ballast)
-	host := js.Global().Get("klog")
-	if host.IsUndefined() {
-		host = bridge.Object(nil)
-		js.Global().Set("klog", host)
-	}
+	klog := host.Object()
 	engine := api.New()
-	if steps := host.Get("steps"); steps.Type() == js.TypeNumber && steps.Int() > 0 {
+	if steps := klog.Get("steps"); steps.Type() == js.TypeNumber && steps.Int() > 0 {
 		engine.Limit(int64(steps.Int()), bridge.GiveWay())
 	}
-	host.Set("demo", bridge.Func("demo", func(args []js.Value) (any, error) {
+	klog.Set("demo", bridge.Func("demo", func(args []js.Value) (any, error) {
 		return runDemo(engine, argument(args, 0), argument(args, 1))
 	}))
-	host.Set("run", bridge.Func("run", func(args []js.Value) (any, error) {
+	klog.Set("run", bridge.Func("run", func(args []js.Value) (any, error) {
 		return runLine(engine, argument(args, 0))
 	}))
-	host.Set("inspect", bridge.Func("inspect", func(args []js.Value) (any, error) {
+	klog.Set("inspect", bridge.Func("inspect", func(args []js.Value) (any, error) {
 		return inspect(argument(args, 0), argument(args, 1))
 	}))
-	host.Set("play", bridge.Func("play", func(args []js.Value) (any, error) {
+	klog.Set("play", bridge.Func("play", func(args []js.Value) (any, error) {
 		return play(argument(args, 0), argument(args, 1))
 	}))
-	monitor := &hostMonitor{host}
+	monitor := &hostMonitor{klog}
 	answer := scenario.MonitoredPlayground(monitor)
-	host.Set("playground", bridge.Func("playground", func(args []js.Value) (any, error) {
+	klog.Set("playground", bridge.Func("playground", func(args []js.Value) (any, error) {
 		return playground(answer, argument(args, 0), argument(args, 1))
 	}))
-	host.Set("files", bridge.Func("files", func(args []js.Value) (any, error) {
+	klog.Set("files", bridge.Func("files", func(args []js.Value) (any, error) {
 		return files(argument(args, 0))
 	}))
-	host.Set("check", bridge.Func("check", func(args []js.Value) (any, error) {
+	klog.Set("check", bridge.Func("check", func(args []js.Value) (any, error) {
 		return check(argument(args, 0))
 	}))
-	host.Set("playLine", bridge.Func("playLine", func(args []js.Value) (any, error) {
+	klog.Set("playLine", bridge.Func("playLine", func(args []js.Value) (any, error) {
 		return playLine(argument(args, 0), argument(args, 1), monitor)
 	}))
-	host.Set("experiment", bridge.Func("experiment", func(args []js.Value) (any, error) {
+	klog.Set("experiment", bridge.Func("experiment", func(args []js.Value) (any, error) {
 		return drawn(argument(args, 0), argument(args, 1), api.Experiment)
 	}))
+	demos.Export(klog)
 	for name, handler := range more {
-		host.Set(name, bridge.Func(name, handler.call))
+		klog.Set(name, bridge.Func(name, handler.call))
 	}
-	host.Set("version", api.Version())
-	if ready := host.Get("ready"); ready.Type() == js.TypeFunction {
-		ready.Invoke()
-	}
-	select {}
+	klog.Set("version", api.Version())
+	host.Serve(klog)
 }
 
 // runDemo runs a demo with the options given and returns its shape and its text.

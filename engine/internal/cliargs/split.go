@@ -1,4 +1,3 @@
-// Package cliargs finds the positional arguments of a command that uses cli.ParseFlags.
 package cliargs
 
 import (
@@ -7,7 +6,8 @@ import (
 	"kaenlog/engine/demo"
 )
 
-// Split separates the positional arguments from the flags and their values.
+// Split separates the positional arguments from the flags and their values, for a command that uses
+// cli.ParseFlags.
 func Split(flags []demo.Flag, args []string) (positional, rest []string) {
 	isValue := false
 	for i, arg := range args {
