@@ -32,5 +32,8 @@ declare const __KLOG_ASSETS__: {
 /** The files beside the elements' scripts; "" for one that is not used, or not checked. */
 declare const __KLOG_FILES__: import("../runtime/internal.js").Files;
 
+/** The table of demos, in the order of the course. */
+declare const __KLOG_DEMOS__: import("../runtime/internal.js").DemoSpec[];
+
 /** The wasm module: LZMA, then base64. */
 declare const __KLOG_PACKED__: string;

@@ -1,20 +1,21 @@
-// The life cycle that all elements share: it loads their view and the engine, runs them through
-// the controller, renders them and dispatches their events.
+// The life cycle that <klog-demo> and <klog-playground> share: it loads their view and the engine,
+// runs them through the controller, renders them and dispatches their events.
 
-import { deserializeError, isKlogError, serializeError } from "../runtime/error.js";
 import { Controller, IDLE } from "../ui/controller.js";
 import { Disclosure, button, focusNearButton, statusLine, stopButton } from "../ui/controls.js";
 import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
+import { emit, emitError } from "./events.js";
 import { Poster, alertFallbackView, fallbackView } from "./fallback.js";
-import { adoptStyles, availableHeight, onShown } from "./host-page.js";
-import { isolateKey, updateClicker } from "./keys.js";
+import { availableHeight, onShown } from "./host-page.js";
+import { updateClicker } from "./keys.js";
 import { reclaimContent } from "./markdown-repair.js";
 import { Moves } from "./moves.js";
 import { Preloader } from "./preloader.js";
 import { getSession, setup } from "./session.js";
+import { Shadow } from "./shadow.js";
 
 /** @import { Call, Context, Outcome, View } from "../ui/types.js" */
 /** @import { KlogElement } from "./element.mjs" */
@@ -41,12 +42,10 @@ export class Component {
   constructor(host, kind) {
     this.host = host;
     this.kind = kind;
-    this.root = host.attachShadow({ mode: "open" });
-    this.states = host.attachInternals?.().states;
+    this.shadow = new Shadow(host);
+    this.root = this.shadow.root;
     /** @type {Views | null} */
     this.views = null;
-    /** @type {string[]} the style sheets that the root has adopted */
-    this.styles = [];
     this.identity = "";
     this.label = "";
     /** @type {Context["lang"]} */
@@ -76,14 +75,11 @@ export class Component {
     this.poster = new Poster(() => this.update());
     onShown(host, () => this.fit());
     this.onHashChange = () => this.view?.openLink?.();
-    // Slide decks would take a drag on a slider or a scroller for a swipe.
-    for (const type of ["keydown", "keypress", "keyup", "pointerdown", "touchstart"]) {
-      this.root.addEventListener(type, (event) => {
-        if (!this.root.contains(/** @type {Node} */ (event.target))) return; // the author's content
-        if (type.startsWith("key")) isolateKey(event);
-        else event.stopPropagation();
-      }, { passive: true });
-    }
+  }
+
+  /** Whether it has started the engine, or is about to. */
+  get usesEngine() {
+    return this.isReady || this.running !== null || this.preloader.isLoadingEngine;
   }
 
   /** @param {boolean} isMain */
@@ -119,7 +115,7 @@ export class Component {
     this.session?.users.add(this);
     updateClicker(host);
     window.addEventListener("hashchange", this.onHashChange);
-    this.styles = []; // an element loses its style sheets when it moves to another document
+    this.shadow.forgetStyles();
     this.preloader.start();
     this.render();
   }
@@ -284,13 +280,12 @@ export class Component {
    * @returns {boolean} false if a listener cancelled it
    */
   emit(name, detail) {
-    return this.host.dispatchEvent(new CustomEvent(name,
-      { bubbles: true, composed: true, cancelable: name === "klog-run", detail }));
+    return emit(this.host, name, detail);
   }
 
   /** @param {unknown} error */
   emitError(error) {
-    this.emit("klog-error", isKlogError(error) ? error : deserializeError(serializeError(error)));
+    emitError(this.host, error);
   }
 
   /** Warns of the download, where the course does not make it ahead of use. */
@@ -309,12 +304,7 @@ export class Component {
   render() {
     this.isDirty = false;
     const { host, kind, controller, lang } = this;
-    try {
-      if (!this.states?.has(controller.state)) { // any change restyles the whole element
-        this.states?.clear();
-        this.states?.add(controller.state);
-      }
-    } catch { /* old browsers have no custom states */ }
+    this.shadow.setState(controller.state);
     this.updateStyles();
     const content = this.view?.render() ?? null;
     const hasControls = kind.isDemo && !this.view?.placesControls || !content;
@@ -342,10 +332,7 @@ export class Component {
   /** A module that is loaded on demand may bring a style sheet. */
   updateStyles() {
     const { views } = this;
-    const styles = views ? [shellStyles, views.styles, ...views.loadedStyles()] : [shellStyles];
-    if (styles.every((text, i) => text === this.styles[i])) return;
-    this.styles = styles;
-    adoptStyles(this.root, styles);
+    this.shadow.setStyles([shellStyles, ...views ? [views.styles, ...views.loadedStyles()] : []]);
   }
 
   posterView() {

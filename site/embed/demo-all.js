@@ -3,5 +3,12 @@
 import { currentScript, start } from "./element.js";
 import { views } from "./klog-cluster.mjs";
 import { packed } from "./klog-packed.mjs";
+import { quote } from "./klog-quote.mjs";
+import { defineQuote } from "./quote-element.js";
 
-start(currentScript().url, { loadViews: async () => views, loadPacked: async () => packed });
+start(currentScript().url, {
+  loadViews: async () => views,
+  loadQuote: async () => quote,
+  loadPacked: async () => packed,
+});
+defineQuote();

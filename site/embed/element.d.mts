@@ -1,4 +1,5 @@
-// kaen-log's elements, <klog-demo> and <klog-playground>. Importing kaen-log/element defines both.
+// kaen-log's elements: <klog-quote>, <klog-demo> and <klog-playground>. Importing kaen-log/element
+// defines all three.
 
 import type { DemoResult, KlogError, PlayResult, Progress } from "./klog.mjs";
 
@@ -7,6 +8,8 @@ export type KlogDemoName = "produce" | "dedup" | "recovery";
 /** The element's state. Each is also a custom state for CSS, such as `:state(same)`. */
 export type KlogDemoState = "idle" | "loading" | "running" | "same" | "own" | "differs" | "stopped"
   | "failed";
+
+export type KlogQuoteState = KlogDemoState;
 
 export type KlogPlaygroundState = KlogDemoState | "solved";
 
@@ -19,6 +22,22 @@ export interface KlogDemoResult extends DemoResult {
   state: "same" | "own" | "differs";
   /** The verdict as displayed to the reader. */
   words: string;
+}
+
+/** A quote's verdict, and the run that it was judged by. */
+export interface KlogQuoteResult {
+  /**
+   * "same" if the output has the quoted lines, "differs" if it does not, and "own" if the reader
+   * has changed the command.
+   */
+  state: "same" | "own" | "differs";
+  /** The verdict as displayed to the reader. */
+  words: string;
+  /** The command, as the author or the reader wrote it. */
+  command: string;
+  /** All that the command printed. */
+  text: string;
+  bytes: Uint8Array;
 }
 
 /** How far the reader has come in a playground's guided steps or exercise. */
@@ -65,6 +84,12 @@ export interface KlogDemoEventMap {
   "klog-error": CustomEvent<KlogError>;
 }
 
+export interface KlogQuoteEventMap extends Omit<KlogDemoEventMap, "klog-run" | "klog-result"> {
+  /** `command` is the reader's own, or else the run attribute. */
+  "klog-run": CustomEvent<{ command: string | null }>;
+  "klog-result": CustomEvent<KlogQuoteResult>;
+}
+
 export interface KlogPlaygroundEventMap extends Omit<KlogDemoEventMap, "klog-run" | "klog-result"> {
   "klog-run": CustomEvent<{ script: string }>;
   "klog-result": CustomEvent<KlogPlaygroundResult>;
@@ -81,7 +106,7 @@ export type KlogFrameMessage =
   | { type: "klog-lesson"; lesson: KlogLessonResult; page?: string; id?: string }
   | { type: "klog-height"; height: number };
 
-/** Members common to both elements. Properties reflect attributes, and getters never throw. */
+/** Members of a demo and a playground. Properties reflect attributes, and getters never throw. */
 export interface KlogElement extends HTMLElement {
   loading: "click" | "lazy" | "eager";
   timeout: number;
@@ -164,6 +189,31 @@ export class KlogPlaygroundElement extends HTMLElement {
     options?: boolean | EventListenerOptions): void;
 }
 
+export interface KlogQuoteElement
+  extends Pick<KlogElement, "loading" | "timeout" | "theme" | "base" | "workerUrl" | "stop"> {}
+export class KlogQuoteElement extends HTMLElement {
+  /** The verdict that is displayed, or null. */
+  readonly result: KlogQuoteResult | null;
+  readonly state: KlogQuoteState;
+  /**
+   * Runs the command, and judges every quote of it on the page. It never rejects: on an error it
+   * fires klog-error and resolves with null. To change the command, set the run attribute.
+   */
+  run(): Promise<KlogQuoteResult | null>;
+  /** Stops the current run, removes the verdict and restores the author's command. */
+  reset(): void;
+  addEventListener<K extends keyof KlogQuoteEventMap>(type: K,
+    listener: (this: KlogQuoteElement, event: KlogQuoteEventMap[K]) => unknown,
+    options?: boolean | AddEventListenerOptions): void;
+  addEventListener(type: string, listener: EventListenerOrEventListenerObject,
+    options?: boolean | AddEventListenerOptions): void;
+  removeEventListener<K extends keyof KlogQuoteEventMap>(type: K,
+    listener: (this: KlogQuoteElement, event: KlogQuoteEventMap[K]) => unknown,
+    options?: boolean | EventListenerOptions): void;
+  removeEventListener(type: string, listener: EventListenerOrEventListenerObject,
+    options?: boolean | EventListenerOptions): void;
+}
+
 /**
  * Registers <klog-demo>, optionally under another tag name. It does nothing if the name is already
  * registered, or if custom elements are unavailable, as in Node.
@@ -174,6 +224,7 @@ declare global {
   interface HTMLElementTagNameMap {
     "klog-demo": KlogDemoElement;
     "klog-playground": KlogPlaygroundElement;
+    "klog-quote": KlogQuoteElement;
   }
 }
 
@@ -191,6 +242,8 @@ type DemoAttributes = CommonAttributes & Pick<KlogDemoElement, "demo" | "section
   & Record<"acks" | "batches" | "pid" | "now-ms", number | string>
   & Record<"truncate-tail" | "resend" | "preview", boolean | "true" | "false">;
 
+type QuoteAttributes = Omit<CommonAttributes, "poster" | "present"> & { run: string };
+
 type PlaygroundAttributes = CommonAttributes & Pick<KlogPlaygroundElement, "layout" | "timeline">
   & Record<"script" | "src" | "preset" | "controls" | "views" | "goal" | "expected" | "icons"
     | "setup" | "solution" | "commands", string>;
@@ -204,6 +257,8 @@ declare module "react" {
         KlogDemoElement, KlogDemoEventMap, DemoAttributes>;
       "klog-playground": ReactProps<IntrinsicElements extends { div: infer Div } ? Div : {},
         KlogPlaygroundElement, KlogPlaygroundEventMap, PlaygroundAttributes>;
+      "klog-quote": ReactProps<IntrinsicElements extends { div: infer Div } ? Div : {},
+        KlogQuoteElement, KlogQuoteEventMap, QuoteAttributes>;
     }
   }
 }

@@ -1,51 +1,30 @@
 // The elements <klog-demo> and <klog-playground>. Their attributes are their state: a getter reads
 // one and never throws, and a wrong value is reported when the element runs.
 
+import { DEFAULT_DEMO, findDemo } from "../runtime/demos.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { refetch, reloading } from "../ui/reload.js";
 import { isIncident } from "../ui/slots.js";
 import { headingBefore, incidentName } from "./accessible-name.js";
 import { Component } from "./component.js";
 import { restoreScenario } from "./host-page.js";
+import { SHARED_PARSERS, boolean, oneOf, reflect, text, upgradeProperties } from "./properties.js";
 import { setup } from "./session.js";
 
 /** @import { Kind } from "./component.js" */
-/** @typedef {(text: string | null, host: HTMLElement) => unknown} Parser */
-
-/** A run takes hundredths of a second; one that takes this long will never end. */
-const TIMEOUT_MS = 30_000;
-
-/** @type {Parser} */
-const text = (value) => value;
-/** @type {Parser} */
-const boolean = (value) => value !== null && value !== "false";
-/** @type {(...names: string[]) => Parser} the first name is the default */
-const oneOf = (...names) => (value) =>
-  names.find((name) => name === value?.toLowerCase()) ?? names[0];
-/** @type {(suffix: string, fallback: () => string | null) => Parser} */
-const url = (suffix, fallback) => (value, { baseURI }) => {
-  try {
-    const { href } = new URL(`${value}${value?.endsWith(suffix) ? "" : suffix}`, baseURI);
-    if (value && /^(https?|file):/.test(href)) return href;
-  } catch { /* not a URL */ }
-  return fallback();
-};
+/** @import { Parser } from "./properties.js" */
 
 /** @type {Record<string, Parser>} */
 const COMMON = {
+  ...SHARED_PARSERS,
   loading: (value, host) =>
-    oneOf("click", "lazy", "eager")(value ?? (Reflect.get(host, "present") ? "eager" : null), host),
+    SHARED_PARSERS.loading(value ?? (Reflect.get(host, "present") ? "eager" : null), host),
   present: boolean,
-  timeout: (value) => /^\d+$/.test(value ?? "") ? Number(value) : TIMEOUT_MS,
-  theme: oneOf("auto", "light", "dark"),
-  base: url("/", () => setup.home),
-  workerUrl: url("", () => null),
   poster: text,
 };
-/** @type {Record<string, Parser>} */
-const FLAGS = {
-  acks: text, batches: text, truncateTail: isOn, pid: text, seq: text, resend: isOn, nowMs: text,
-};
+/** @type {Record<string, Parser>} the flags of all demos */
+const FLAGS = Object.fromEntries(__KLOG_DEMOS__.flatMap(({ flags }) => flags)
+  .map(({ json, isBool }) => [json, isBool ? isOn : text]));
 const FLAG_ATTRIBUTES = Object.keys(FLAGS).map(attributeOf);
 const SOURCE = ["script", "src", "preset", "controls", "views", "goal", "expected", "icons",
   "setup", "solution", "commands"];
@@ -78,11 +57,7 @@ function elementClass(kind, own) {
         if (this.isConnected) component.connect();
       }).observe(this,
         { childList: true, characterData: true, subtree: true, attributeFilter: PART_ATTRIBUTES });
-      for (const [name, value] of Object.entries(this)) { // set before the class was defined
-        Reflect.deleteProperty(this, name);
-        // A router's `node.src = node.src` assigns undefined, and must not remove the attribute.
-        if (value !== undefined) Reflect.set(this, name, value);
-      }
+      upgradeProperties(this);
     }
 
     connectedCallback() {
@@ -143,31 +118,6 @@ function elementClass(kind, own) {
   return KlogElement;
 }
 
-/**
- * @param {object} prototype
- * @param {Record<string, Parser>} parsers
- */
-function reflect(prototype, parsers) {
-  for (const [name, parse] of Object.entries(parsers)) {
-    const attribute = attributeOf(name);
-    // React sets a property if the element has one, and otherwise drops an attribute that is
-    // {false}. So "truncate-tail" is a property too.
-    for (const property of new Set([name, attribute])) {
-      Object.defineProperty(prototype, property, {
-        configurable: true,
-        enumerable: property === name,
-        get() {
-          return parse(this.getAttribute(attribute), this);
-        },
-        set(value) {
-          if (value === null || value === undefined) this.removeAttribute(attribute);
-          else this.setAttribute(attribute, `${value}`);
-        },
-      });
-    }
-  }
-}
-
 export const KlogDemoElement = elementClass({
   isDemo: true,
   createView: (views, context, call) => views.demo(context, call),
@@ -178,7 +128,8 @@ export const KlogDemoElement = elementClass({
     .filter(([, value]) => value !== null)) }),
   showsView: (host) => host.preview || host.present,
 }, {
-  demo: oneOf("produce", "dedup", "recovery"), section: text, icons: text, ...FLAGS,
+  demo: (value) => findDemo(value ?? "")?.name ?? DEFAULT_DEMO, // a run refuses an unknown name
+  section: text, icons: text, ...FLAGS,
   preview: (value) => value !== null && isOn(value),
 });
 
@@ -214,7 +165,7 @@ export function define(tag = "klog-demo", registry = globalThis.customElements) 
 }
 
 /**
- * Defines both elements.
+ * Defines <klog-demo> and <klog-playground>.
  * @param {string} location the URL of the entry script, or of the folder with the files
  * @param {Partial<typeof setup>} [options]
  */

@@ -4,6 +4,9 @@
 /** Below this height, the element is more likely collapsed than clipped. */
 const MIN_HEIGHT = 150;
 
+/** How far from the window an element may be. */
+const MARGINS = { near: "100%", inView: "0px" };
+
 /** @type {WeakMap<Document, Map<string, CSSStyleSheet>>} */
 const sheets = new WeakMap();
 
@@ -62,6 +65,22 @@ export function onShown(host, callback) {
     window.addEventListener("transitionend", onEnd);
     callback();
   }, { threshold: [0, 1] }).observe(host);
+}
+
+/**
+ * Calls back once, when an element is in a place. Disconnect the result to stop waiting.
+ * @param {HTMLElement} host
+ * @param {keyof typeof MARGINS} place
+ * @param {() => unknown} callback
+ */
+export function whenIn(host, place, callback) {
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+    observer.disconnect();
+    callback();
+  }, { rootMargin: MARGINS[place] });
+  observer.observe(host);
+  return observer;
 }
 
 /**

@@ -51,15 +51,24 @@ export async function load(options = {}, bundled = undefined) {
     get rung() {
       return engine.rung;
     },
-    produceDemo: (flags, how) => callDemo(engine, "produce", flags, how),
-    dedupDemo: (flags, how) => callDemo(engine, "dedup", flags, how),
-    recoveryDemo: (flags, how) => callDemo(engine, "recovery", flags, how),
+    ...demoFunctions(engine),
     run: (line, how) => callCommand(engine, line, how),
     play: (script, options, how) => callPlay(engine, script, options, how),
     inspect: (bytes, flags, how) => callInspect(engine, bytes, flags, how),
     experiment: (name, options, how) => callExperiment(engine, name, options, how),
     stop: () => engine.stop(),
   };
+}
+
+/**
+ * Returns a function for each demo, such as produceDemo. klog.d.mts has their types.
+ * @param {Engine} engine
+ * @returns {any}
+ */
+function demoFunctions(engine) {
+  return Object.fromEntries(__KLOG_DEMOS__.map((demo) => [demo.function,
+    (/** @type {object} */ flags, /** @type {CallOptions} */ how) =>
+      callDemo(engine, demo.name, flags, how)]));
 }
 
 /**

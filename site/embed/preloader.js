@@ -1,12 +1,10 @@
 // Loads an element's view and the engine before the reader asks for them.
 
 import { suggestsUpdate } from "../ui/reload.js";
+import { whenIn } from "./host-page.js";
 
 /** @import { Call, Outcome } from "../ui/types.js" */
 /** @import { Component } from "./component.js" */
-
-/** How far from the window an element may be. */
-const MARGINS = { near: "100%", inView: "0px" };
 
 export class Preloader {
   /** @param {Component} component */
@@ -14,6 +12,7 @@ export class Preloader {
     this.component = component;
     /** @private @type {IntersectionObserver[]} */
     this.observers = [];
+    this.isLoadingEngine = false;
   }
 
   start() {
@@ -47,7 +46,9 @@ export class Preloader {
   async preload() {
     const { component } = this;
     if (component.running || component.isReady) return;
+    this.isLoadingEngine = true;
     await component.controller.run((call) => this.loadViewAndEngine(call));
+    this.isLoadingEngine = false;
     if (component.isReady && !component.running) component.view?.preloaded?.();
   }
 
@@ -77,16 +78,10 @@ export class Preloader {
 
   /**
    * @private
-   * @param {keyof typeof MARGINS} place
+   * @param {Parameters<typeof whenIn>[1]} place
    * @param {() => unknown} action called once, when the element is in that place
    */
   when(place, action) {
-    const observer = new IntersectionObserver((entries) => {
-      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-      observer.disconnect();
-      action();
-    }, { rootMargin: MARGINS[place] });
-    observer.observe(this.component.host);
-    this.observers.push(observer);
+    this.observers.push(whenIn(this.component.host, place, action));
   }
 }

@@ -6,11 +6,18 @@ import { once, retryURL } from "./once.js";
 import { loadScript } from "./script-loader.js";
 
 /** @import { Engine } from "../runtime/engine.js" */
+/** @import { ModuleFiles } from "../runtime/internal.js" */
 /** @import { Context, Course, CreateView } from "../ui/types.js" */
+/** @import { QuoteScript } from "./quote-session.js" */
 /** @typedef {typeof import("./client.js").client} Client */
 /** @typedef {typeof import("../ui/views.js").views} CommonViews */
 /** @typedef {Record<"demo" | "incident", CreateView>} OtherViews */
-/** @typedef {CommonViews & Partial<OtherViews & Client & Pick<Context, "cluster">>} Views */
+/** @typedef {{ demoPicture: typeof import("../ui/demo/picture.js").demoPicture }} QuoteViews */
+/**
+ * @typedef {CommonViews & Partial<OtherViews & QuoteViews & Client & Pick<Context, "cluster">>}
+ *   Views
+ */
+/** @typedef {{ update(): void, readonly usesEngine?: boolean }} User an element, or a tool */
 
 /** Where an entry point finds things. It fills this in before it defines the elements. */
 export const setup = {
@@ -28,6 +35,10 @@ export const setup = {
   loadClient: null,
   /** @type {(() => Promise<string>) | null} replaces the engine's files in home */
   loadPacked: null,
+  /** @type {(() => Promise<QuoteScript>) | null} replaces files.quote */
+  loadQuote: null,
+  /** @type {(() => Promise<string>) | null} replaces files.demos in home */
+  loadPackedDemos: null,
   /** @type {Course | null} */
   course: null,
 };
@@ -58,17 +69,27 @@ export class Session {
     // them, and so cannot check their integrity.
     const isOpaque = globalThis.origin === "null" || location.protocol === "file:";
     const canCheck = !isOpaque || new URL(base).origin !== serverOrigin();
-    /** @type {(name: string, integrity: string) => (failures: number) => Promise<any>} */
-    const script = (name, integrity) => (failures) => setup.loadScript(
+    /** @type {(name: string, integrity: string) => () => Promise<any>} loads a script once */
+    this.script = (name, integrity) => once((failures) => setup.loadScript(
       retryURL(name, base, failures),
-      { integrity: canCheck ? integrity : "", nonce: setup.nonce, stallMs });
+      { integrity: canCheck ? integrity : "", nonce: setup.nonce, stallMs }));
 
     const isBundled = setup.loadPacked !== null && (base === setup.home || !files.wasm);
-    const loadPacked = isBundled ? setup.loadPacked : files.packed && (isOpaque || !files.wasm)
-      ? once(script(files.packed, files.packedIntegrity)) : null;
-    const loadViews = once(setup.loadViews ?? script(files.views, files.viewsIntegrity));
+    /**
+     * Creates the engine of a wasm module, which comes from a bundle, a script or its own file.
+     * @param {Client} client
+     * @param {ModuleFiles} module
+     * @param {(() => Promise<string>) | null} loadBundled
+     */
+    this.createEngine = (client, module, loadBundled) => {
+      const loadPacked = isBundled ? loadBundled : module.packed && (isOpaque || !module.wasm)
+        ? this.script(module.packed, module.packedIntegrity) : null;
+      return client.createEngine({ files: module, base, stallMs, workerURL: workerURL
+        ?? (files.worker && !isBundled ? new URL(files.worker, base).href : null) }, loadPacked);
+    };
+    const loadViews = once(setup.loadViews ?? this.script(files.views, files.viewsIntegrity));
     const loadCluster = once(setup.loadCluster ?? setup.loadViews
-      ?? script(files.cluster, files.clusterIntegrity));
+      ?? this.script(files.cluster, files.clusterIntegrity));
     /** @type {Views | undefined} either script serves whatever needs no cluster view */
     let loaded;
 
@@ -79,13 +100,9 @@ export class Session {
       loaded = await (needsCluster ? loadCluster() : loaded ?? loadViews());
     const loadClient = setup.loadClient ?? this.load;
     /** @type {() => Promise<Engine>} */
-    this.loadEngine = once(async () => {
-      /** @type {Client} */
-      const client = await loadClient();
-      return this.engine = client.createEngine({ files, base, stallMs, workerURL: workerURL
-        ?? (files.worker && !isBundled ? new URL(files.worker, base).href : null) }, loadPacked);
-    });
-    /** @type {Set<{ update(): void }>} */
+    this.loadEngine = once(async () =>
+      this.engine = this.createEngine(await loadClient(), files, setup.loadPacked));
+    /** @type {Set<User>} */
     this.users = new Set();
   }
 
@@ -96,7 +113,7 @@ export class Session {
 
   /**
    * The last user to leave ends the worker.
-   * @param {{ update(): void }} user
+   * @param {User} user
    */
   leave(user) {
     if (this.users.delete(user) && this.users.size === 0) this.engine?.stop();

@@ -4,7 +4,7 @@ import { render } from "../ui/dom.js";
 import { Guide, guides } from "../ui/guide/guide.js";
 import { sliderItem } from "../ui/guide/slider-item.js";
 import { stepItems } from "../ui/guide/step-list.js";
-import { markupOf } from "../ui/source/source.js";
+import { markupOf } from "../ui/source/markup.js";
 import { all, find } from "./dom.js";
 
 /** @import { KlogPlaygroundElement } from "../embed/element.mjs" */

@@ -23,7 +23,7 @@ const LONE_SURROGATE = /\p{Surrogate}/u;
  *
  * Errors: a KlogError; for "invalid-option", `field` names the option.
  * @param {Caller} engine
- * @param {string} name "produce", "dedup" or "recovery"
+ * @param {string} name of a demo, such as "produce"
  * @param {object} [options]
  * @param {CallOptions} [call]
  * @returns {Promise<DemoResult>}

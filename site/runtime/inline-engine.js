@@ -5,7 +5,7 @@ import { Engine } from "./engine.js";
 import { STALL_MS } from "./stall-timeout.js";
 import { fetchScript } from "./worker-script.js";
 
-/** @import { Files } from "./internal.js" */
+/** @import { ModuleFiles } from "./internal.js" */
 /** @import { hostModule } from "virtual:host" */
 
 /**
@@ -17,7 +17,7 @@ const MAX_MAIN_THREAD_STEPS = 20_000;
 /**
  * @typedef {object} InlineOptions
  * @property {typeof hostModule} hostModule a self-contained function that returns the host module
- * @property {Pick<Files, "wasm" | "wasmSize" | "wasmSha256" | "savedWasm" | "packed">} files
+ * @property {ModuleFiles} files
  * @property {string} base absolute URL of the asset folder, with a trailing slash
  * @property {string | null} workerURL absolute URL of the worker script, tried first if it is
  *   same-origin; null to skip it

@@ -13,27 +13,36 @@ export interface SerializedError {
   detail: ErrorDetail;
 }
 
-/** The assets that an element loads, as file names in one folder. */
-export interface Files {
-  /** the worker script, for same-origin pages */
-  worker: string;
+/** The files of one wasm module. */
+export interface ModuleFiles {
   wasm: string;
   /** uncompressed size in bytes */
   wasmSize: number;
   /** hex-encoded */
   wasmSha256: string;
   savedWasm?: SavedModule | undefined;
+  /** the wasm module embedded in a script, for pages that cannot fetch */
+  packed: string;
+  /** a Subresource Integrity hash */
+  packedIntegrity: string;
+}
+
+/** The assets that an element loads, as file names in one folder. */
+export interface Files extends ModuleFiles {
+  /** the worker script, for same-origin pages */
+  worker: string;
   /** the script that renders and verifies runs */
   views: string;
-  /** a Subresource Integrity hash, like packedIntegrity */
   viewsIntegrity: string;
   /** the same script with the cluster view, and the presets that have that view */
   cluster: string;
   clusterIntegrity: string;
   clusterPresets?: string[];
-  /** the wasm module embedded in a script, for pages that cannot fetch */
-  packed: string;
-  packedIntegrity: string;
+  /** the script that judges a quote */
+  quote: string;
+  quoteIntegrity: string;
+  /** the module of the demos alone; absent where the whole engine is built in */
+  demos?: ModuleFiles;
   /** the package version */
   version: string;
 }
@@ -85,9 +94,22 @@ export type FromHost =
   | { type: "answer"; id: number; answer: RawAnswer; elapsedMs: number }
   | { type: "rejection"; id: number; error: SerializedError };
 
+/** A row of the table of demos, which engine/demo defines. */
+export interface DemoSpec {
+  name: string;
+  /** its names on klog's command line */
+  commands: string[];
+  /** its name in the JavaScript API */
+  function: string;
+  /** the flags that <klog-demo> has attributes for, by their JSON names */
+  flags: { json: string; isBool: boolean }[];
+  /** the ids of the sections in which something happens on the stage */
+  pictures: string[];
+}
+
 /** The exports of the lessons' wasm module. */
 export type LessonMethod = "demo" | "run" | "play" | "playground" | "files" | "inspect"
-  | "experiment" | "check" | "playLine";
+  | "experiment" | "check" | "playLine" | "runDemo" | "parseDemo";
 /** An export of the lessons' module, the audit's, the HTTP API or the inspector. */
 export type Method = LessonMethod | "audit" | "workshop" | "fetch" | "report" | "batches" | "batch"
   | "sample";
@@ -112,6 +134,9 @@ export interface Exports {
   playLine(words: string[], read: (path: string) => Uint8Array | string): Promise<RawAnswer>;
   inspect(bytes: Uint8Array, options: object): Promise<RawAnswer>;
   experiment(name: string, options: object): Promise<RawAnswer>;
+  /** the demos' module has only these two */
+  runDemo(line: string): Promise<RawAnswer>;
+  parseDemo(line: string): Promise<RawAnswer>;
   version: string;
   ready?: () => void;
   /** set by the host: see ScriptProgress */

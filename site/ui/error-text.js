@@ -7,7 +7,7 @@ import { withReload } from "./reload.js";
 /** @import { Translate } from "./types.js" */
 
 /** The engine as a wasm module, or packed into a script. */
-const ENGINE = /\.wasm$|^klog-packed\./;
+const ENGINE = /\.wasm$|^klog-(demos-)?packed\./;
 /** The statuses with which a filter, a proxy or a server's rule refuses a request. */
 const REFUSED = [401, 403, 406, 407, 451];
 

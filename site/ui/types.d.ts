@@ -1,7 +1,7 @@
 // The contract between an element and the view that it loads on demand.
 
 import type { KlogElement } from "../embed/element.mjs";
-import type { CallOptions } from "../embed/klog.mjs";
+import type { CallOptions, RunShape } from "../embed/klog.mjs";
 import type { Engine } from "../runtime/engine.js";
 import type { PlaygroundAnswer } from "../runtime/internal.js";
 import type { Controller } from "./controller.js";
@@ -72,6 +72,32 @@ export interface Context {
   hint(): string;
   /** schedules a render */
   update(): void;
+}
+
+/** What <klog-quote> gives its view. */
+export interface QuoteContext {
+  host: HTMLElement;
+  lang: Lang;
+  /** schedules a render */
+  update(): void;
+  run(): Promise<unknown>;
+  /** returns to the state before the first run */
+  reset(): void;
+  /** discards the result, because the reader has changed the command */
+  invalidate(status: string): void;
+  /** scrolls the panel that has just opened into view */
+  reveal(): void;
+  /** runs loadPicture, which has a status line of its own */
+  watchController: Controller;
+  /** loads the views and the whole engine; null if that fails or is stopped */
+  loadPicture(run: RunShape, sections: string[]): Promise<DemoPicture | null>;
+}
+
+/** The player of some sections of a demo's run. */
+export interface DemoPicture {
+  play(): void;
+  pause(): void;
+  view(): Child;
 }
 
 /** The steps that a clicker goes through, as they are now. Any move outdates it. */

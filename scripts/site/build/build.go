@@ -25,6 +25,7 @@ import (
 
 const (
 	lessonProgram    = "./wasm/lesson"
+	demosProgram     = "./wasm/demos"
 	auditProgram     = "./wasm/audit"
 	inspectorProgram = "./wasm/inspector"
 	iconFiles        = "site/icons/*.png"
@@ -177,7 +178,7 @@ type builder struct {
 	npm         npm.Package
 	lessonTerms []byte // of what is shipped without the API
 
-	lessonWasm, auditWasm, edgeWasm, inspectorWasm wasmModule
+	lessonWasm, demosWasm, auditWasm, edgeWasm, inspectorWasm wasmModule
 
 	bundler *bundle.Bundler
 	defines defines // common to all bundles
@@ -232,11 +233,11 @@ func (b *builder) copies() error {
 // terms adds the licences of all that is shipped.
 func (b *builder) terms() error {
 	all, err := licences.ForSite(b.tools, b.inputs,
-		lessonProgram, auditProgram, edgeProgram, inspectorProgram)
+		lessonProgram, demosProgram, auditProgram, edgeProgram, inspectorProgram)
 	if err != nil {
 		return err
 	}
-	lesson, err := licences.ForSite(b.tools, b.inputs, lessonProgram)
+	lesson, err := licences.ForSite(b.tools, b.inputs, lessonProgram, demosProgram)
 	if err != nil {
 		return err
 	}

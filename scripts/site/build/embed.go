@@ -3,8 +3,6 @@ package build
 import (
 	"crypto/sha512"
 	"encoding/base64"
-	"maps"
-	"strings"
 
 	"kaenlog/scripts/site/archive"
 	"kaenlog/scripts/site/output"
@@ -20,66 +18,82 @@ const (
 	elementModule = "klog-demo.mjs" // the same as a module
 
 	// Bundlers follow imports of these.
-	viewsModule   = "klog-views.mjs"
-	clusterModule = "klog-cluster.mjs"
-	packedModule  = "klog-packed.mjs"
+	viewsModule       = "klog-views.mjs"
+	clusterModule     = "klog-cluster.mjs"
+	packedModule      = "klog-packed.mjs"
+	quoteModule       = "klog-quote.mjs"
+	packedDemosModule = "klog-demos-packed.mjs"
 )
 
 // embedFiles is what the element's scripts know of the files beside them: the define
 // __KLOG_FILES__. A text that is "" stands for a file that is not to be fetched, or not to be
 // checked.
 type embedFiles struct {
-	Worker          string `json:"worker"`
-	Wasm            string `json:"wasm"`
-	WasmSize        int64  `json:"wasmSize"`
-	WasmSHA256      string `json:"wasmSha256"`
-	Views           string `json:"views"`
-	ViewsIntegrity  string `json:"viewsIntegrity"`
-	Packed          string `json:"packed"`
-	PackedIntegrity string `json:"packedIntegrity"`
-	Version         string `json:"version"`
+	moduleFiles           // of the whole engine
+	Worker         string `json:"worker"`
+	Views          string `json:"views"`
+	ViewsIntegrity string `json:"viewsIntegrity"`
+	Version        string `json:"version"`
 
 	Cluster          string   `json:"cluster"`
 	ClusterIntegrity string   `json:"clusterIntegrity"`
 	ClusterPresets   []string `json:"clusterPresets,omitempty"`
+
+	Quote          string       `json:"quote"`
+	QuoteIntegrity string       `json:"quoteIntegrity"`
+	Demos          *moduleFiles `json:"demos,omitempty"`
+}
+
+// moduleFiles names a wasm module, and the script that holds it for pages that cannot fetch.
+type moduleFiles struct {
+	Wasm            string `json:"wasm"`
+	WasmSize        int64  `json:"wasmSize"`
+	WasmSHA256      string `json:"wasmSha256"`
+	Packed          string `json:"packed"`
+	PackedIntegrity string `json:"packedIntegrity"`
 }
 
 // embed adds the elements' scripts and the files that they load.
 func (b *builder) embed(worker []byte, client page.Client) {
 	b.assets.Embed = page.Embed{Version: b.npm.Version, Dir: embedDir}
-	wasm := b.lessonWasm.packed
-	packed := defines{"__KLOG_PACKED__": b.lessonWasm.text()}
 	withoutCluster := defines{"__KLOG_MESSAGES__": client.MessagesWithoutCluster()}
+	ofQuote := defines{"__KLOG_MESSAGES__": client.MessagesWith("run.", "error.", "diff.", "quote.")}
 	views, cluster := b.classic("embed/views.js", withoutCluster), b.classic("embed/cluster.js", nil)
-	packedScript := b.classic("embed/packed.js", packed)
+	quote := b.classic("embed/quote.js", ofQuote)
+	demos := b.addEmbedModule("klog-demos", b.demosWasm)
 	files := embedFiles{
-		Version: b.npm.Version,
-		Worker:  b.addEmbedHashed("klog-worker", ".js", worker),
-		Wasm:    b.addEmbedHashed("klog"+packedInfix, ".wasm", wasm),
-		Views:   b.addEmbedHashed("klog-views", ".js", views),
-		Cluster: b.addEmbedHashed("klog-cluster", ".js", cluster),
-		Packed:  b.addEmbedHashed("klog-packed", ".js", packedScript),
+		moduleFiles: b.addEmbedModule("klog", b.lessonWasm),
+		Demos:       &demos,
+		Version:     b.npm.Version,
+		Worker:      b.addEmbedHashed("klog-worker", ".js", worker),
+		Views:       b.addEmbedHashed("klog-views", ".js", views),
+		Cluster:     b.addEmbedHashed("klog-cluster", ".js", cluster),
+		Quote:       b.addEmbedHashed("klog-quote", ".js", quote),
 
-		WasmSize: int64(len(wasm)), WasmSHA256: output.SHA256(wasm),
-		ViewsIntegrity: integrityOf(views), PackedIntegrity: integrityOf(packedScript),
+		ViewsIntegrity: integrityOf(views), QuoteIntegrity: integrityOf(quote),
 		ClusterIntegrity: integrityOf(cluster), ClusterPresets: client.ClusterPresets(),
 	}
-	entry := defines{"__KLOG_FILES__": files, "__KLOG_MESSAGES__": entryMessages(client.Messages)}
+	// An element needs only these messages before its view has loaded.
+	entry := defines{"__KLOG_FILES__": files,
+		"__KLOG_MESSAGES__": client.MessagesWith("run.", "error.", "quote.hint")}
 	engine := defines{"__KLOG_ASSETS__": b.engineAssets(files.Wasm, files.Worker)}
 	script := b.classic("embed/demo-classic.js", entry)
-	lazy := []string{"./" + viewsModule, "./" + clusterModule, "./" + packedModule}
+	lazy := []string{"./" + viewsModule, "./" + clusterModule, "./" + packedModule,
+		"./" + quoteModule, "./" + packedDemosModule}
 
 	// No script fetches this one: it is the package's export "./wasm", for the author's own use.
 	b.record(b.out.Add(embedDir+b.rawWasmName(), b.lessonWasm.raw))
 	b.addEmbed(elementScript, script)
 	b.addEmbed(elementModule, b.esm("embed/demo-module.mjs", entry))
-	b.addEmbed("klog-demo.all.js", b.classic("embed/demo-all.js", packed))
+	b.addEmbed("klog-demo.all.js", b.classic("embed/demo-all.js", b.lessonWasm.asDefine()))
 	b.addEmbed("klog.mjs", b.esm("embed/klog.js", engine))
 	b.addEmbed("klog-demo.bundler.mjs", b.esm("embed/demo-bundler.mjs", entry, lazy...))
 	b.addEmbed("klog.bundler.mjs", b.esm("embed/klog-bundler.js", engine, lazy...))
 	b.addEmbed(viewsModule, b.esm("embed/"+viewsModule, withoutCluster))
 	b.addEmbed(clusterModule, b.esm("embed/"+clusterModule, nil))
-	b.addEmbed(packedModule, b.esm("embed/"+packedModule, packed))
+	b.addEmbed(quoteModule, b.esm("embed/"+quoteModule, ofQuote))
+	b.addEmbed(packedModule, b.esm("embed/"+packedModule, b.lessonWasm.asDefine()))
+	b.addEmbed(packedDemosModule, b.esm("embed/"+packedDemosModule, b.demosWasm.asDefine()))
 	b.assets.EmbedPage = embedDir +
 		b.addEmbedHashed("page", ".js", b.classic("embed/embed-page.js", entry))
 	b.assets.Data["embed-integrity"] = integrityOf(script)
@@ -88,16 +102,16 @@ func (b *builder) embed(worker []byte, client page.Client) {
 // rawWasmName is the name of the chapters' module as the compiler wrote it.
 func (b *builder) rawWasmName() string { return "klog." + output.Hash(b.lessonWasm.raw) + ".wasm" }
 
-// entryMessages returns the messages that an element needs before its views have loaded.
-func entryMessages(all map[string]map[string]string) map[string]map[string]string {
-	some := map[string]map[string]string{}
-	for lang, messages := range all {
-		some[lang] = maps.Clone(messages)
-		maps.DeleteFunc(some[lang], func(key, _ string) bool {
-			return !strings.HasPrefix(key, "run.") && !strings.HasPrefix(key, "error.")
-		})
+// addEmbedModule adds a wasm module as NAME.lzma.HASH.wasm, and again as NAME-packed.HASH.js.
+func (b *builder) addEmbedModule(name string, module wasmModule) moduleFiles {
+	script := b.classic("embed/packed.js", module.asDefine())
+	return moduleFiles{
+		Wasm:            b.addEmbedHashed(name+packedInfix, ".wasm", module.packed),
+		WasmSize:        int64(len(module.packed)),
+		WasmSHA256:      output.SHA256(module.packed),
+		Packed:          b.addEmbedHashed(name+"-packed", ".js", script),
+		PackedIntegrity: integrityOf(script),
 	}
-	return some
 }
 
 // addEmbed adds a file to embed/, and records its integrity and size for the pages.

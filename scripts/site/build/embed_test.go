@@ -21,6 +21,8 @@ var packageNames = []string{
 	"klog-worker.js", "klog.d.mts", "klog.mjs", "klog.wasm", "licenses.txt", "package.json",
 	"klog-demo.bundler.mjs", "klog.bundler.mjs", "klog-views.mjs", "klog-packed.mjs",
 	"klog.lzma.wasm", "klog-cli.mjs", "klog-cluster.js", "klog-cluster.mjs",
+	"klog-quote.js", "klog-quote.mjs", "klog-demos.lzma.wasm", "klog-demos-packed.js",
+	"klog-demos-packed.mjs",
 }
 
 // checkEmbed looks at the element and its package in a whole site.
@@ -93,7 +95,7 @@ func checkIntegrity(t *testing.T, site map[string][]byte) {
 		Files   map[string]string
 	}
 	readJSON(t, site[embedDir+integrityFile], &list)
-	if len(list.Files) != 16 || list.Version == "" {
+	if len(list.Files) != 21 || list.Version == "" {
 		t.Errorf("%d files of version %q in %s", len(list.Files), list.Version, integrityFile)
 	}
 	for name, said := range list.Files {
@@ -104,12 +106,12 @@ func checkIntegrity(t *testing.T, site map[string][]byte) {
 	for _, name := range []string{elementScript, elementModule} {
 		script := string(site[embedDir+name])
 		for file, said := range list.Files {
-			isLate := slices.Contains([]string{"klog-views.js", "klog-cluster.js", "klog-packed.js"},
-				withoutHash(file))
+			isLate := slices.Contains([]string{"klog-views.js", "klog-cluster.js", "klog-packed.js",
+				"klog-quote.js", "klog-demos-packed.js"}, withoutHash(file))
 			if isLate && (!strings.Contains(script, file) || !strings.Contains(script, said)) {
 				t.Errorf("%s does not know %s as it is", name, file)
 			}
-			isEngine := withoutHash(file) == "klog.lzma.wasm"
+			isEngine := strings.HasSuffix(withoutHash(file), ".lzma.wasm")
 			if isEngine && !strings.Contains(script, output.SHA256(site[embedDir+file])) {
 				t.Errorf("%s does not know %s as it is", name, file)
 			}
@@ -117,7 +119,8 @@ func checkIntegrity(t *testing.T, site map[string][]byte) {
 	}
 	const elementAll = "klog-demo.all.js"
 	all := string(site[embedDir+elementAll])
-	for _, other := range []string{"klog-views.", "klog-cluster.", "klog-packed.", "klog-worker."} {
+	for _, other := range []string{"klog-views.", "klog-cluster.", "klog-packed.", "klog-worker.",
+		"klog-quote.", "klog-demos."} {
 		if strings.Contains(all, other) {
 			t.Errorf("%s names %s…, and may fetch nothing", elementAll, other)
 		}

@@ -19,8 +19,12 @@ type wasmModule struct{ raw, packed []byte }
 // text returns the module in the form that a script can hold.
 func (m wasmModule) text() string { return base64.StdEncoding.EncodeToString(m.packed) }
 
+// asDefine puts the module into a script that imports klog-packed.mjs.
+func (m wasmModule) asDefine() defines { return defines{"__KLOG_PACKED__": m.text()} }
+
 // compile builds the wasm modules. That of the chapters comes first, because most pages need no
-// other. The rest compile together, which keeps more cores busy.
+// other. The next compile together, which keeps more cores busy. That of the quotes comes last: no
+// page of the course loads it, so a preview does not wait for it.
 func (b *builder) compile() error {
 	modules := b.modules()
 	for _, group := range []struct {
@@ -44,10 +48,15 @@ func (b *builder) compile() error {
 			fmt.Fprintln(b.stdout, "compiled the engine for", group.name)
 		}
 	}
+	raw, err := b.tools.Compile(demosProgram)
+	if err != nil {
+		return err
+	}
+	b.demosWasm.raw = raw[0]
 	return nil
 }
 
-// modules returns the wasm modules by their programs.
+// modules returns the wasm modules that the course's pages load, by their programs.
 func (b *builder) modules() map[string]*wasmModule {
 	return map[string]*wasmModule{lessonProgram: &b.lessonWasm, auditProgram: &b.auditWasm,
 		edgeProgram: &b.edgeWasm, inspectorProgram: &b.inspectorWasm}
@@ -61,8 +70,8 @@ func (b *builder) effort() lzma.Effort {
 	return lzma.Best
 }
 
-// compress packs the modules side by side. Only the chapters' module and the one in a saved course
-// are worth the best effort.
+// compress packs the modules side by side. Only those of the chapters, of the quotes and of a saved
+// course are worth the best effort.
 func (b *builder) compress() error {
 	saved := b.effort()
 	others := saved
@@ -71,7 +80,8 @@ func (b *builder) compress() error {
 	}
 	var all sync.WaitGroup
 	for module, effort := range map[*wasmModule]lzma.Effort{
-		&b.lessonWasm: saved, &b.auditWasm: saved, &b.edgeWasm: others, &b.inspectorWasm: others,
+		&b.lessonWasm: saved, &b.demosWasm: saved, &b.auditWasm: saved,
+		&b.edgeWasm: others, &b.inspectorWasm: others,
 	} {
 		all.Go(func() { module.packed = b.pack(module.raw, effort) })
 	}

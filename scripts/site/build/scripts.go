@@ -40,6 +40,7 @@ func (b *builder) pageAssets() error {
 	b.defines = defines{
 		"__KLOG_MESSAGES__": client.Messages,
 		"__KLOG_CONTENT__":  client.Content,
+		"__KLOG_DEMOS__":    client.Demos,
 		"__KLOG_CONTROLS__": page.ControlTable(),
 		"__KLOG_EVIDENCE__": evidence.Catalogue(),
 		// As text, it stays in the part that reads it. An object would go into the page's script.

@@ -27,7 +27,7 @@ const readFirstText = "Open index.html in a browser. It is in Thai; " +
 
 // zip makes the folder of pages that a reader unpacks and opens.
 func (b *builder) zip() (download, error) {
-	script := b.classic("embed/packed.js", defines{"__KLOG_PACKED__": b.auditWasm.text()})
+	script := b.classic("embed/packed.js", b.auditWasm.asDefine())
 	engine := "assets/engine." + output.Hash(script) + ".js"
 	files, err := b.render(page.Zip, engine, b.sourceDownload())
 	if err != nil {

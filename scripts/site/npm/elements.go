@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -15,6 +16,9 @@ type elementDoc struct {
 	Attributes, Properties, Methods, Events, Slots, Parts, States []elementItem
 	CSSProperties                                                 []elementItem
 	Controls, Views                                               []elementItem // for the site only
+
+	// Borrows names the items that are described with <klog-demo>, by the name of their list.
+	Borrows map[string][]string
 }
 
 type elementItem struct {
@@ -103,16 +107,18 @@ type (
 func ElementsManifest(site, module string) (any, error) {
 	demo, err1 := readElement(site, "element.json")
 	playground, err2 := readElement(site, "playground.json")
-	if err := cmp.Or(err1, err2); err != nil {
+	quote, err3 := readElement(site, "quote.json")
+	if err := cmp.Or(err1, err2, err3); err != nil {
 		return nil, err
 	}
 	playground.inherit(demo)
+	quote.inherit(demo)
 
 	m := cemModule{Kind: "javascript-module", Path: module}
 	export := func(kind, name, declaration string) {
 		m.Exports = append(m.Exports, cemExport{kind, name, cemReference{declaration, module}})
 	}
-	for _, doc := range []elementDoc{demo, playground} {
+	for _, doc := range []elementDoc{demo, playground, quote} {
 		m.Declarations = append(m.Declarations, doc.class())
 		export("js", doc.Class, doc.Class)
 		export("custom-element-definition", doc.Tag, doc.Class)
@@ -141,19 +147,24 @@ func readElement(site, name string) (elementDoc, error) {
 	return doc, nil
 }
 
-// inherit adds the shared items of another element, and all of its custom properties.
+// inherit adds all custom properties of another element, and those of its items that doc borrows.
+// Without a list of those, it adds the shared ones.
 func (doc *elementDoc) inherit(from elementDoc) {
 	doc.CSSProperties = from.CSSProperties
-	for own, items := range map[*[]elementItem][]elementItem{
-		&doc.Attributes: from.Attributes, &doc.Methods: from.Methods, &doc.Events: from.Events,
-		&doc.Parts: from.Parts, &doc.States: from.States,
-	} {
-		for _, item := range items {
-			if item.Shared {
-				*own = append(*own, item)
+	own := doc.lists()
+	for list, items := range from.lists() {
+		for _, item := range *items {
+			if doc.Borrows == nil && item.Shared || slices.Contains(doc.Borrows[list], item.Name) {
+				*own[list] = append(*own[list], item)
 			}
 		}
 	}
+}
+
+// lists returns the lists that can have another element's items, by their names.
+func (doc *elementDoc) lists() map[string]*[]elementItem {
+	return map[string]*[]elementItem{"attributes": &doc.Attributes, "methods": &doc.Methods,
+		"events": &doc.Events, "parts": &doc.Parts, "states": &doc.States}
 }
 
 func (doc elementDoc) class() cemClass {

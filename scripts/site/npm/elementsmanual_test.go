@@ -2,6 +2,9 @@ package npm
 
 import (
 	"cmp"
+	"maps"
+	"slices"
+	"strings"
 	"testing"
 
 	"kaenlog/scripts/doctable"
@@ -10,12 +13,15 @@ import (
 func TestManualTables(t *testing.T) {
 	demo, err1 := readElement("../../../site", "element.json")
 	playground, err2 := readElement("../../../site", "playground.json")
-	if err := cmp.Or(err1, err2); err != nil {
+	quote, err3 := readElement("../../../site", "quote.json")
+	if err := cmp.Or(err1, err2, err3); err != nil {
 		t.Fatal(err)
 	}
 	for _, doc := range []elementDoc{playground, demo} {
 		doctable.Check(t, "elements.md", doc.Tag, doc.Description+"\n"+reference(doc.Tag, doc, false))
 	}
+	doctable.Check(t, "elements.md", quote.Tag,
+		quote.Description+"\n"+reference(quote.Tag, quote, false)+borrowed(quote))
 	doctable.Check(t, "elements.md", "shared", reference("Shared", demo, true))
 	doctable.Check(t, "elements.md", "css", itemTable(demo.CSSProperties, false).String())
 }
@@ -35,6 +41,15 @@ func reference(heading string, doc elementDoc, shared bool) (text string) {
 		}
 	}
 	return text
+}
+
+// borrowed lists the shared items that an element has, if it does not have all of them.
+func borrowed(doc elementDoc) string {
+	table := doctable.Table{{"list", "shared items"}}
+	for _, list := range slices.Sorted(maps.Keys(doc.Borrows)) {
+		table.Add(list, "`"+strings.Join(doc.Borrows[list], "`, `")+"`")
+	}
+	return "\n### What " + doc.Tag + " shares with the others\n\n" + table.String()
 }
 
 func itemTable(items []elementItem, shared bool) doctable.Table {

@@ -13,6 +13,7 @@ import (
 type Client struct {
 	Messages map[string]map[string]string // by language and key, without the "page." keys
 	Content  Content
+	Demos    []DemoSpec
 }
 
 // Content is what the elements can show before the engine has loaded.
@@ -73,8 +74,10 @@ func (s *Sources) ClientData() (Client, error) {
 	}
 	client.Content.Presets, client.Content.Positions = c.presets, positionsOf(c.presets)
 	client.Content.KafkaMode = inKafkaMode(c.scenarios)
-	for name := range c.editions[0].demos {
-		client.Content.Demos[name] = c.describeDemo(name, c.editions...)
+	for _, spec := range demo.Specs() {
+		described := c.describeDemo(spec.Name, c.editions...)
+		client.Content.Demos[spec.Name] = described
+		client.Demos = append(client.Demos, newDemoSpec(spec, described))
 	}
 	for _, e := range c.editions {
 		client.Messages[e.Lang] = e.clientMessages()
@@ -88,7 +91,7 @@ func (c *course) addExamples(content *Content) {
 
 // clientMessages returns the messages without those that only the build uses.
 func (e *edition) clientMessages() map[string]string {
-	messages := map[string]string{}
+	messages := flagHelp()
 	for key, m := range e.messages.Fields {
 		isDiagram := strings.HasPrefix(key, "picture.") && !strings.HasPrefix(key, "picture.ui.")
 		if !strings.HasPrefix(key, "page.") && !isDiagram {

@@ -49,7 +49,7 @@
 //	:::downloads KIND … :::     this build's files of one kind, and how to use them (downloads.go)
 //	:::teachers                 a line with links to the authors' page and to the downloads
 //	:::element [playground] LIST
-//	                            a table from site/embed/element.json or playground.json;
+//	                            a table from site/embed/element.json, playground.json or quote.json;
 //	                            "files" and "others" list the element's files
 //	:::script KINDS             the commands, options, settings, expectations or errors: the
 //	                            engine's table, joined with site/content/script/KINDS.json

@@ -10,21 +10,17 @@ import (
 	"kaenlog/scripts/site/source"
 )
 
-// The descriptions of <klog-demo> and <klog-playground>.
-const (
-	elementFile    = "site/embed/element.json"
-	playgroundFile = "site/embed/playground.json"
-)
+// elementFile describes <klog-demo>.
+const elementFile = "site/embed/element.json"
 
-// elementTable renders ":::element LIST" or ":::element playground LIST".
+// elementTable renders ":::element LIST", ":::element playground LIST" or ":::element quote LIST".
 func (l *layout) elementTable(n *markdown.Directive) template.HTML {
 	if embedFiles[n.Arg] != nil {
 		return l.fileTable(n)
 	}
-	file, subject := elementFile, ""
-	name, isPlayground := strings.CutPrefix(n.Arg, "playground ")
-	if isPlayground {
-		file, subject = playgroundFile, "klog-playground"
+	file, subject, name := elementFile, "", n.Arg
+	if element, list, ok := strings.Cut(n.Arg, " "); ok {
+		file, subject, name = "site/embed/"+element+".json", "klog-"+element, list
 	}
 	root := source.ReadObject(l.repo, file, l.errs)
 	list := root.Fields[name]

@@ -48,6 +48,8 @@ func withFiles() Assets {
 		{"klog-cluster.0a1b2c3d4e.js", "", 30_000},
 		{"klog.lzma.aaaa000011.wasm", "", 890_000}, {"klog-worker.bbbb222233.js", "", 7_000},
 		{"klog-packed.cccc444455.js", "", 1_190_000}, {"klog-demo.all.js", "", 1_230_000},
+		{"klog-quote.dddd666677.js", "", 15_000}, {"klog-demos.lzma.eeee888899.wasm", "", 450_000},
+		{"klog-demos-packed.ffff000011.js", "", 600_000},
 		{"klog-demo.mjs", "", 11_700}, {"klog.mjs", "", 9_000},
 	}}
 	return a
@@ -144,7 +146,7 @@ func TestAFileThatTheBuildDidNotMakeIsRefused(t *testing.T) {
 	site := copySite(t)
 	withElement("{{embed:size klog.mjs}}")(t, site)
 	assets := withFiles()
-	assets.Embed.Files = assets.Embed.Files[:7]
+	assets.Embed.Files = assets.Embed.Files[:10]
 	_, err := render(site, assets, sampleRepo())
 	if err == nil || !strings.Contains(err.Error(), "the build did not produce klog.mjs") {
 		t.Errorf("rendered: %v", err)

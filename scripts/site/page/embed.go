@@ -13,7 +13,8 @@ import (
 // and ":::element others". Each has a message "page.embed.FILE".
 var embedFiles = map[string][]string{
 	"files": {"klog-demo.js", "klog-views.js", "klog-cluster.js", "klog.lzma.wasm",
-		"klog-worker.js", "klog-packed.js"},
+		"klog-worker.js", "klog-packed.js", "klog-quote.js", "klog-demos.lzma.wasm",
+		"klog-demos-packed.js"},
 	"others": {"klog-demo.all.js", "klog-demo.mjs", "klog.mjs"},
 }
 

@@ -130,11 +130,6 @@ func TestBadMessagesAreRefused_CI(t *testing.T) {
 		{"a second value", in(enMessages, `{`, `[] {`), enMessages, "", "after top-level value"},
 		{"a message that a page needs", inBoth(`"page.table"`, `"page.tables"`), thFolder, "",
 			`missing message "page.table"`},
-		{"a flag without a hint", func(t *testing.T, s fstest.MapFS) {
-			edit(t, s, thDemo, `"flag.pid"`, `"flag.pix"`)
-			edit(t, s, enDemo, `"flag.pid"`, `"flag.pix"`)
-		}, thFolder, "",
-			`missing message "flag.pid"`},
 		{"an unknown placeholder", inBoth("{columns}", "{column}"), thMessages, `"page.table"`,
 			"unknown placeholder {column}"},
 	})

@@ -63,14 +63,6 @@ func (c *course) loadDemos() {
 	}
 }
 
-func (e *edition) checkFlagMessages() {
-	for _, spec := range demo.Specs() {
-		for _, f := range goldenFlags(spec) {
-			e.messages.Require("flag." + f.Name)
-		}
-	}
-}
-
 // compareGolden reports the first line at which a run's output differs from the golden file.
 func compareGolden(file, want, got string, errs *source.Errors) {
 	// The last element has no newline, so neither list can be a proper prefix of the other.

@@ -117,7 +117,6 @@ func (c *course) loadEditions() {
 		if i > 0 {
 			e.Dir, e.Root = lang+"/", "../"
 		}
-		e.checkFlagMessages()
 		e.checkPictureMessages()
 		c.editions = append(c.editions, e)
 	}

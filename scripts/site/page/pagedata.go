@@ -55,9 +55,20 @@ func (c Client) CommonMessages(lang string) map[string]string {
 			delete(common, key)
 		}
 	}
-	// Only an author's element can be empty.
-	maps.DeleteFunc(common, func(key, _ string) bool { return strings.HasPrefix(key, "empty.") })
+	// Only an author's page has empty elements and quotes.
+	for key := range withPrefix(common, []string{"empty.", "quote."}) {
+		delete(common, key)
+	}
 	return common
+}
+
+// MessagesWith returns the messages whose keys begin with one of the prefixes, by language.
+func (c Client) MessagesWith(prefixes ...string) map[string]map[string]string {
+	some := map[string]map[string]string{}
+	for lang, messages := range c.Messages {
+		some[lang] = withPrefix(messages, prefixes)
+	}
+	return some
 }
 
 func withPrefix(messages map[string]string, prefixes []string) map[string]string {

@@ -7,7 +7,7 @@ import { expect } from "@playwright/test";
 import { h } from "../../ui/dom.js";
 import { elementCode } from "../../ui/embed-this/code.js";
 import { readLesson, textOf } from "../../ui/source/lesson.js";
-import { markupOf } from "../../ui/source/source.js";
+import { markupOf } from "../../ui/source/markup.js";
 import { EXAMPLE as INCIDENT } from "../support/incident.js";
 import { ACCEPTED, REFUSED } from "../support/mdx-cases.js";
 import { playgroundOf } from "../support/playground.js";

@@ -23,7 +23,7 @@ const texts = ["ink", "soft", "indigo", "same", "differs", "cut", "literal"];
 const surfaces = ["paper", "sheet", "floor", "indigo-bg"];
 /** The backgrounds of bytes and batches. */
 const tints = ["framing", "broker", "producer", "crc", "time", "counts", "wash", "same-bg",
-  "cut-bg", "tint-0", "tint-1", "tint-2", "tint-3", "tint-4", "tint-5"];
+  "differs-bg", "cut-bg", "tint-0", "tint-1", "tint-2", "tint-3", "tint-4", "tint-5"];
 
 /** [foreground, background, minimum ratio], after WCAG 2.2: 1.4.3, 1.4.6 and 1.4.11. */
 const pairs = [
@@ -34,7 +34,8 @@ const pairs = [
   ...tints.map((tint) => ["ink", tint, 4.5]),
   ["paper", "indigo", 4.5], // the primary button
   ...["ink", "indigo", "differs", "cut"].map((fill) => ["sheet", fill, 4.5]), // flags and bands
-  ["same", "same-bg", 4.5], ["cut", "cut-bg", 4.5],
+  ["same", "same-bg", 4.5], ["cut", "cut-bg", 4.5], ["differs", "differs-bg", 4.5],
+  ["indigo", "same-bg", 4.5], ["indigo", "differs-bg", 4.5], // the buttons in a quote's bar
   ["hair", "sheet", 1.2], // decoration only
 ];
 

@@ -1,6 +1,7 @@
 // The view of <klog-demo>: its flags, its story in a player, and its output beside the golden text.
 
 import { callDemo } from "../../runtime/calls.js";
+import { findDemo } from "../../runtime/demos.js";
 import { klogError, serializeError } from "../../runtime/error.js";
 import { attributeOf, isOn } from "../attributes.js";
 import { CODE, Disclosure, button, scroller, statusLine, toggle } from "../controls.js";
@@ -55,7 +56,8 @@ export class Demo {
     /** on the front page, which has one Run button for all its demos */
     this.isOutputOnly = placementOf(this.host) === "output";
     const hasStory = hasEvents && !this.isOutputOnly;
-    this.story = hasStory ? new DemoStory(this.t, this.host.section, context.update) : null;
+    const sections = this.host.section ? [this.host.section] : [];
+    this.story = hasStory ? new DemoStory(this.t, sections, context.update) : null;
     /** the language of the visible tab */
     this.tab = context.lang;
     this.isExact = false;
@@ -127,14 +129,16 @@ export class Demo {
 
   /** Refuses an unknown demo or section, so that the default is not mistaken for it. */
   checkNames() {
-    const known = { demo: Object.keys(__KLOG_CONTENT__.demos),
-      section: this.data.sections.map(({ id }) => id) };
-    for (const [name, allowed] of Object.entries(known)) {
-      const value = this.host.getAttribute(name) ?? "";
-      if (!value || allowed.includes(name === "demo" ? value.toLowerCase() : value)) continue;
-      throw klogError("usage", this.t("run.unknown", { name, value: shorten(value),
-        allowed: allowed.join(", ") }), {}, name);
+    /** @type {(name: string, value: string, allowed: string[]) => Error} */
+    const unknown = (name, value, allowed) => klogError("usage", this.t("run.unknown",
+      { name, value: shorten(value), allowed: allowed.join(", ") }), {}, name);
+    const demo = this.host.getAttribute("demo");
+    if (demo && !findDemo(demo)) {
+      throw unknown("demo", demo, __KLOG_DEMOS__.map(({ name }) => name));
     }
+    const { section } = this.host;
+    const sections = this.data.sections.map(({ id }) => id);
+    if (section && !sections.includes(section)) throw unknown("section", section, sections);
   }
 
   /** @param {Call} call */

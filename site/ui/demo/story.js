@@ -1,4 +1,4 @@
-// Shows a demo's story in a player: one section, or all of them.
+// Shows a demo's story in a player: some of its sections, or all of them.
 
 import { LessonFrame } from "../lesson-frame.js";
 import { Player } from "../player/player.js";
@@ -13,12 +13,12 @@ import { storyWalk } from "../present/walks.js";
 export class DemoStory {
   /**
    * @param {Translate} t
-   * @param {string | null} section
+   * @param {string[]} sections the ids of the first and the last to show, or none to show all
    * @param {() => void} update
    */
-  constructor(t, section, update) {
+  constructor(t, sections, update) {
     this.t = t;
-    this.section = section;
+    this.sections = sections;
     this.player = new Player(t, { onMove: update });
     /** @type {LessonFrame | null} only in the course */
     this.lesson = null;
@@ -78,11 +78,12 @@ export class DemoStory {
   show(run) {
     const { sections } = run.result;
     const story = /** @type {Story} */ (run.result.story);
-    const at = sections.findIndex(({ id }) => id === this.section);
+    const isShown = sections.map(({ id }) => this.sections.includes(id));
+    const [first, last] = [isShown.indexOf(true), isShown.lastIndexOf(true)];
     this.shown = run;
     // Some flags leave a section out.
-    this.range = !this.section ? [0, Infinity] : at < 0 ? [0, 0] : [at, at + 1];
-    this.player.load(at > 0 ? withSetupBefore(story, at) : story);
+    this.range = this.sections.length === 0 ? [0, Infinity] : [Math.max(first, 0), last + 1];
+    this.player.load(first > 0 ? withSetupBefore(story, first, last) : story);
   }
 
   /** A section is too long for one press, so each event that is not routine ends a step. */
@@ -119,10 +120,11 @@ export class DemoStory {
 /**
  * Moves a section's change of log into the section before it, so that it opens on its own log.
  * @param {Story} story
- * @param {number} at
+ * @param {number} at the first section that is shown
+ * @param {number} last the last one
  */
-function withSetupBefore(story, at) {
-  const [before = [], [first, ...rest] = []] = story.steps.slice(at - 1);
+function withSetupBefore(story, at, last) {
+  const [before = [], [first, ...rest] = [], ...later] = story.steps.slice(at - 1, last + 1);
   if (first?.kind !== "setup") return story;
-  return { ...story, steps: [...story.steps.slice(0, at - 1), [...before, first], rest] };
+  return { ...story, steps: [...story.steps.slice(0, at - 1), [...before, first], rest, ...later] };
 }

@@ -11,7 +11,7 @@ import { Recording } from "../player/recording.js";
 import { Surface } from "../player/surface.js";
 import { NO_STEPS } from "../present/walks.js";
 import { ElementWork, addressOf } from "../saved/element-work.js";
-import { markupOf } from "../source/source.js";
+import { markupOf } from "../source/markup.js";
 import { Attempt } from "./attempt.js";
 import { goalsView } from "./goals.js";
 import { IncidentLayout } from "./layout.js";

@@ -8,6 +8,7 @@ import { shorten, translator } from "../i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { hasUnsoundGuess, namesIn, readLesson } from "./lesson.js";
+import { markupOf } from "./markup.js";
 import { readSlider, sliderMistake } from "./slider-markup.js";
 
 /** @import { Call, Context, Preset, Translate } from "../types.js" */
@@ -141,23 +142,6 @@ export async function sourceOf(t, markup, file) {
     expected: expectedFile ?? (expected === null ? null : new TextEncoder().encode(expected)),
   };
 }
-
-/**
- * Copies an element, whose words the playground shows in its own styles. The copy of a script
- * would run again, so only a scenario is kept.
- * @param {Element} element
- * @returns {Markup}
- */
-export const markupOf = ({ localName, attributes, childNodes }) => ({
-  tag: localName,
-  props: Object.fromEntries([...attributes].map(({ name, value }) => [name, value])),
-  children: [...childNodes].flatMap((node) => {
-    if (node.nodeType !== 1) return node.nodeType === 3 ? node.nodeValue ?? "" : [];
-    const copy = markupOf(/** @type {Element} */ (node));
-    const isCode = copy.tag === "script" && !copy.props.slot && copy.props.type !== "text/klog";
-    return /** @type {Markup["children"]} */ (isCode ? [] : [copy]);
-  }),
-});
 
 /**
  * Decodes a scenario file as the engine does: UTF-8, or UTF-16 with a byte order mark.

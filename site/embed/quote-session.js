@@ -1,0 +1,58 @@
+// What the quotes of a page share: their script, and an engine that runs the demos.
+
+import { once } from "./once.js";
+import { setup } from "./session.js";
+
+/** @import { Engine } from "../runtime/engine.js" */
+/** @import { Session, User } from "./session.js" */
+/** @typedef {typeof import("./klog-quote.mjs").quote} QuoteScript */
+
+/** @type {WeakMap<Session, QuoteSession>} */
+const quoteSessions = new WeakMap();
+
+export class QuoteSession {
+  /** @param {Session} session that of the other elements whose files are in the same place */
+  static of(session) {
+    const quotes = quoteSessions.get(session) ?? new QuoteSession(session);
+    quoteSessions.set(session, quotes);
+    return quotes;
+  }
+
+  /** @param {Session} session */
+  constructor(session) {
+    const { quote, quoteIntegrity } = setup.files;
+    /** has the views and the whole engine, which Watch needs */
+    this.whole = session;
+    /** @type {() => Promise<QuoteScript>} */
+    this.loadScript = once(setup.loadQuote ?? session.script(quote, quoteIntegrity));
+    /** @private @type {Engine | null} of the small module */
+    this.demos = null;
+  }
+
+  /**
+   * Returns the engine of the small module, unless the whole engine needs no further download.
+   * @returns {Promise<Engine>}
+   */
+  async loadEngine() {
+    const { whole } = this;
+    const files = setup.files.demos;
+    const script = await this.loadScript();
+    if (this.demos?.rung) return this.demos;
+    if (!files || [...whole.users].some((user) => user.usesEngine)) return whole.loadEngine();
+    return this.demos ??= whole.createEngine(script, files, setup.loadPackedDemos);
+  }
+
+  /** @param {User} user */
+  join(user) {
+    this.whole.users.add(user);
+  }
+
+  /**
+   * The last user to leave ends the workers.
+   * @param {User} user
+   */
+  leave(user) {
+    this.whole.leave(user);
+    if (this.whole.users.size === 0) this.demos?.stop();
+  }
+}

@@ -1,0 +1,6 @@
+// klog-quote.mjs as a classic script, whose integrity can be checked.
+
+import { quote } from "./klog-quote.mjs";
+import { provide } from "./script-loader.js";
+
+provide(quote);

@@ -1,0 +1,111 @@
+// Judges a quote against a run, and says the verdict in words.
+
+import { matchQuote } from "./match.js";
+
+/** @import { Translate } from "../types.js" */
+/** @import { Run } from "./command.js" */
+/** @import { Mismatch, Range } from "./match.js" */
+/** @import { Piece } from "./source.js" */
+
+/**
+ * @typedef {object} Verdict
+ * @property {"same" | "differs" | "own"} state
+ * @property {string} headline
+ * @property {string} detail follows the headline
+ * @property {Run} run
+ * @property {Range[]} ranges the lines of the run that the quote is about
+ * @property {Mismatch | null} mismatch the first, if the state is "differs"
+ */
+
+/**
+ * Judges a quote against a run of its own command.
+ * @param {Translate} t
+ * @param {Piece[]} pieces
+ * @param {Run} run
+ * @returns {Verdict}
+ */
+export function judge(t, pieces, run) {
+  const { mismatches: [mismatch = null], ranges } = matchQuote(pieces, run.lines);
+  if (mismatch) {
+    return { state: "differs", headline: t("quote.differs"),
+      detail: t("quote.differs.line", mismatch), run, ranges, mismatch };
+  }
+  const quoted = pieces.flatMap((piece) => piece.lines);
+  const lines = t(quoted.length === 1 ? "quote.line" : "quote.lines", { n: quoted.length });
+  const bytes = new TextEncoder().encode(`${quoted.join("\n")}\n`).length;
+  const omitted = (ranges.at(-1)?.end ?? 0) - (ranges[0]?.start ?? 0) - quoted.length;
+  const detail = t(pieces.length > 1 ? "quote.same.gaps" : "quote.same.size",
+    { lines, bytes, omitted });
+  return { state: "same", headline: t("quote.same"), detail, run, ranges, mismatch };
+}
+
+/**
+ * Says what the reader's own command does to the quoted lines.
+ * @param {Translate} t
+ * @param {Piece[]} pieces
+ * @param {Run} original the run of the author's command
+ * @param {Run} run
+ * @returns {Verdict}
+ */
+export function judgeOwn(t, pieces, original, run) {
+  /** @type {(key: string, ranges: Range[]) => Verdict} */
+  const verdict = (key, ranges) =>
+    ({ state: "own", headline: t("quote.own"), detail: t(key), run, ranges, mismatch: null });
+  const match = matchQuote(pieces, run.lines);
+  if (match.mismatches.length === 0) return verdict("quote.own.same", match.ranges);
+
+  const [originalKeys, keys] = [lineKeys(original), lineKeys(run)];
+  const before = matchQuote(pieces, original.lines);
+  const ranges = before.ranges.flatMap(({ start, end }) => {
+    const quotedKeys = originalKeys.slice(start, end).filter(Boolean);
+    const isQuoted = keys.map((key) => quotedKeys.includes(key));
+    const first = isQuoted.indexOf(true);
+    return first < 0 ? [] : { start: first, end: isQuoted.lastIndexOf(true) + 1 };
+  });
+  // A quote that is stale anyway was not changed by the reader.
+  const hasChanged = ranges.length > 0 && before.mismatches.length === 0;
+  return verdict(hasChanged ? "quote.own.changed" : "quote.own.absent", ranges);
+}
+
+/**
+ * Returns the section and the id of each line of a run's text, with null for the blank line between
+ * two sections. It returns nothing for help and for JSON, which have no sections.
+ * @param {Run} run
+ */
+function lineOrigins({ shape, lines }) {
+  const origins = (shape?.sections ?? []).flatMap((section) =>
+    [null, ...section.lines.map(({ id }) => ({ section: section.id, id }))]).slice(1);
+  return origins.length === lines.length ? origins : [];
+}
+
+/**
+ * Names each line of a run, so that the same line can be found in a run with other flags.
+ * @param {Run} run
+ */
+function lineKeys(run) {
+  const names = lineOrigins(run).map((origin) => origin && `${origin.section} ${origin.id}`);
+  // The rows of a table share an id.
+  return names.map((name, i) =>
+    name ? `${name} ${names.slice(0, i).filter((each) => each === name).length}` : "");
+}
+
+/**
+ * Returns the ids of the sections that a verdict's lines are in, in order.
+ * @param {Verdict} verdict
+ */
+export function sectionsOf({ run, ranges }) {
+  const origins = lineOrigins(run);
+  const quoted = ranges.flatMap(({ start, end }) => origins.slice(start, end));
+  return [...new Set(quoted.flatMap((origin) => origin?.section ?? []))];
+}
+
+/**
+ * Explains a mismatch where its two lines do not: it has no printed line, or they look alike.
+ * @param {Translate} t
+ * @param {Mismatch} mismatch
+ */
+export function mismatchNote(t, { kind, causes, codePoints }) {
+  if (kind !== "changed") return t(`quote.note.${kind}`);
+  const cause = causes.map((each) => t(`diff.${each}`)).join("; ");
+  return codePoints.length > 0 ? `${cause} (${codePoints.join(" ≠ ")})` : cause;
+}
