@@ -7,31 +7,40 @@ import { parseArgs } from "node:util";
 import { checkElement } from "./elements.js";
 import { CHECKED, LESSON_TAG, decodeText, filesIn, readBytes, reasonOf } from "./files.js";
 import { formatOf } from "./formats.js";
-import { unknownTag } from "./markup.js";
+import { unclosed, unknownTag } from "./markup.js";
 import { mdxErrors, mdxPitfalls, nestedParagraphs } from "./mdx.js";
 import { findLessons, lineAt } from "./page.js";
 import { jsxPitfalls, markdownPitfalls, mkDocsPitfalls, vuePitfalls } from "./pitfalls.js";
+import { updateQuotes } from "./quote-update.js";
+import { checkQuotes } from "./quotes.js";
 import { Report } from "./report.js";
 import { checkScript, checkScriptFile } from "./scripts.js";
 
 /** @import { Caller } from "../runtime/calls.js" */
+/** @import { Run } from "../ui/quote/command.js" */
 /** @import { Site } from "./files.js" */
 /** @import { Format } from "./formats.js" */
+/** @import { Lessons } from "./page.js" */
 /**
  * @typedef {object} Context
  * @property {Caller} engine
  * @property {Report} report
  * @property {Site} site
  * @property {Set<string>} parts the files that continue a lesson's setup, and so cannot run alone
+ * @property {Map<string, Run>} runs the quotes' commands that have run, by their canonical form
+ * @property {boolean} updates stale quotes are rewritten
  */
 /** @typedef {{ file: string, text: string, lang: string | undefined, format: Format }} Page */
 
-const USAGE = "usage: kaen-log check FILES... [--strict] [--root DIR] [--base-url URL]\n";
+const USAGE =
+  "usage: kaen-log check FILES... [--strict] [--update] [--root DIR] [--base-url URL]\n";
 const HELP = `${USAGE}
 Checks scripts (NAME.klog) with their golden files (NAME.txt, NAME.th.txt), and in Markdown,
-MDX, HTML or JSX each <klog-playground>, <klog-demo> and fenced klog script. FILES may be folders.
+MDX, HTML or JSX each <klog-quote>, <klog-playground>, <klog-demo> and fenced klog script. FILES
+may be folders.
 
   --strict        fail on a warning too
+  --update        rewrite stale quotes in Markdown and plain HTML with the lines that are printed
   --root DIR      the folder that is served at the base URL, for a src, expected or poster that
                   begins with /
   --base-url URL  where the site is served, such as /course/ (default /)
@@ -54,13 +63,13 @@ export async function check(engine, args) {
     process.stderr.write(`kaen-log: check: ${why}\n${USAGE}`);
     return 2;
   }
-  const { files, named, help, strict, site } = command;
+  const { files, named, help, strict, update, site } = command;
   if (help) {
     process.stdout.write(HELP);
     return 0;
   }
   const report = new Report((line) => process.stderr.write(`${line}\n`));
-  const context = { engine, report, site, parts: new Set() };
+  const context = { engine, report, site, parts: new Set(), runs: new Map(), updates: !!update };
   const isScript = (/** @type {string} */ file) => /\.klog$/i.test(file);
   for (const file of [...files.filter((each) => !isScript(each)), ...files.filter(isScript)]) {
     report.isLenient = !named.has(file) && formatOf(file).isExtra;
@@ -75,7 +84,7 @@ export async function check(engine, args) {
   const summary = report.summary();
   if (!summary) {
     process.stderr.write("kaen-log: check: found nothing to check: no .klog file, klog fence, " +
-      "<klog-playground> or <klog-demo>\n");
+      "<klog-quote>, <klog-playground> or <klog-demo>\n");
     return 1;
   }
   process.stdout.write(`${summary}\n`);
@@ -86,7 +95,7 @@ export async function check(engine, args) {
 function readCommand(args) {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options: {
     strict: { type: "boolean" }, root: { type: "string" }, help: { type: "boolean", short: "h" },
-    "base-url": { type: "string", default: "/" },
+    update: { type: "boolean" }, "base-url": { type: "string", default: "/" },
   } });
   if (positionals.length === 0 && !values.help) throw new Error("missing FILES");
   const files = positionals.flatMap((path) => {
@@ -124,17 +133,28 @@ function noteUnread(report, file) {
 }
 
 /**
+ * @param {string} file
+ * @returns {{ page: Page, lessons: Lessons }}
+ */
+function readPage(file) {
+  const text = decodeText(readBytes(file));
+  if (text.includes("k\0l\0o\0g")) throw new Error("it is UTF-16 without a byte order mark");
+  const format = formatOf(file);
+  const lessons = findLessons(text, format);
+  return { page: { file, text, lang: lessons.lang, format }, lessons };
+}
+
+/**
  * @param {Context} context
  * @param {string} file
  */
 async function checkPage(context, file) {
   const { report } = context;
-  const text = decodeText(readBytes(file));
-  if (text.includes("k\0l\0o\0g")) throw new Error("it is UTF-16 without a byte order mark");
-  const format = formatOf(file);
-  const { isCommonMark, isVue, hasExpressions } = format;
-  const { elements, unknown, fences, quoted, scriptTags, lang } = findLessons(text, format);
-  const page = { file, text, lang, format };
+  if (context.updates) await updateQuotes(context, readPage(file));
+  const { page, lessons } = readPage(file);
+  const { text, format } = page;
+  const { isCommonMark, isVue } = format;
+  const { elements, quotes, unknown, fences, quoted, scriptTags } = lessons;
   const at = (/** @type {number} */ offset) => ({ file, line: lineAt(text, offset) });
 
   for (const { script, start } of fences) {
@@ -144,22 +164,20 @@ async function checkPage(context, file) {
   for (const { offset, message } of unknown.map(unknownTag)) report.error(at(offset), message);
   for (const offset of quoted) report.note(at(offset), "not checked, because it is in a string");
   if (format.isMDX) {
-    for (const { offset, message } of mdxErrors(page, elements, scriptTags)) {
+    for (const { offset, message } of mdxErrors(page, [...elements, ...quotes], scriptTags)) {
       report.error(at(offset), message);
     }
   }
   const { isLenient } = report;
   for (const element of elements) {
     report.isLenient = isLenient || Boolean(element.isFenced) && !format.isExtra;
-    const { tag, props: { id }, places, start, end, closedBy } = element;
+    const { props: { id }, places, start, end } = element;
     const first = elements.find(({ props }) => props.id === id) ?? element;
     if (id && first !== element && !/\{[{%]/.test(id)) {
       report[first.isFenced ? "note" : "warn"](at(places.id ?? start),
         `line ${at(first.start).line} has id="${id}" too: give each element its own`);
     }
-    if (closedBy === "never" || closedBy === "slash" && !isVue && !hasExpressions) {
-      report.flaw(at(start), `<${tag}> is not closed: end it with </${tag}>`);
-    }
+    for (const { offset, message } of unclosed(element, format)) report.flaw(at(offset), message);
     if (text.slice(start, end).includes("\ufffd")) {
       report.error(at(text.indexOf("\ufffd", start)), "this is not UTF-8: save the file as UTF-8");
     }
@@ -176,4 +194,5 @@ async function checkPage(context, file) {
     for (const { offset, message } of pitfalls) report.warn(at(offset), message);
     await checkElement(context, page, element);
   }
+  await checkQuotes(context, page, lessons);
 }

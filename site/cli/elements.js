@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 
 import { emptyReason } from "../embed/empty-notice.js";
 import { callCheck, callDemo, callOutline, callPlay } from "../runtime/calls.js";
+import { DEFAULT_DEMO, findDemo } from "../runtime/demos.js";
 import { isKlogError, klogError } from "../runtime/error.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { translator } from "../ui/i18n.js";
@@ -143,8 +144,8 @@ async function checkDemo({ engine }, { props }) {
   const { demos } = __KLOG_CONTENT__;
   const refuse = (/** @type {string} */ name, /** @type {string[]} */ allowed) => klogError("usage",
     t("run.unknown", { name, value: props[name], allowed: allowed.join(", ") }), {}, name);
-  const name = props.demo?.toLowerCase() || "produce";
-  const demo = Object.hasOwn(demos, name) && demos[name];
+  const name = findDemo(props.demo || DEFAULT_DEMO)?.name ?? "";
+  const demo = demos[name];
   if (!demo) throw refuse("demo", Object.keys(demos));
   const sections = demo.sections.map(({ id }) => id);
   if (props.section && !sections.includes(props.section)) throw refuse("section", sections);

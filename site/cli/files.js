@@ -14,7 +14,8 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 const MAX_BYTES = 65 * 2 ** 20;
 export const CHECKED = /\.(klog|md|mdx|markdown|qmd|rmd|rst|html?|vue|[jt]sx|astro|svelte)$/i;
 /** A tag with an attribute, or a closing one: more than a mention of its name. */
-export const LESSON_TAG = /<klog-(playground|demo)\s+[\w:{@$]|<\/klog-(playground|demo)>/i;
+export const LESSON_TAG =
+  /<klog-(playground|demo|quote)\s+[\w:{@$]|<\/klog-(playground|demo|quote)>/i;
 /** The folders that site generators serve as they are. */
 const PUBLIC = ["", "public", "static"];
 
@@ -153,10 +154,16 @@ export function fileAt(url, page, { root, base }) {
 }
 
 /**
+ * Returns UTF-8, unless a byte order mark says UTF-16.
+ * @param {Uint8Array} bytes
+ */
+export const encodingOf = (bytes) =>
+  bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
+
+/**
  * Decodes UTF-8, or UTF-16 with a byte order mark, and makes every line end in \n.
  * @param {Uint8Array} bytes
  */
 export function decodeText(bytes) {
-  const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
-  return new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, "\n");
+  return new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, "\n");
 }

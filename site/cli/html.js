@@ -1,5 +1,5 @@
-// Parses one element of a page into the markup that lesson.js reads, with the place of each part.
-// It follows HTML's rules as far as a lesson needs them.
+// Parses a page, or one element of it, into the markup that the elements read, with the place of
+// each part. It follows HTML's rules as far as lessons and code blocks need them.
 
 import { LITERAL, joinLines, literalOf } from "./jsx.js";
 
@@ -27,6 +27,8 @@ export const VOID = new Set(["area", "br", "col", "embed", "hr", "img", "input",
 export const RAW = new Set(["script", "style", "textarea", "title"]);
 /** The opening tags that close an open <p>. */
 const BLOCK = /^(p|pre|div|[ou]l|li|d[ldt]|details|summary|blockquote|table|figure|section|h\d)$/;
+/** @type {Record<string, string[]>} what an opening tag closes; minifiers omit those end tags */
+const CLOSES = { li: ["li"], td: ["td", "th"], th: ["td", "th"], tr: ["td", "th", "tr"] };
 
 /** An expression of JSX, with up to two more levels of braces. */
 const BRACES = String.raw`\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}`;
@@ -39,10 +41,11 @@ const TAG_OR_LITERAL = new RegExp(String.raw`${TAG.source}|${LITERAL}|\{/\*[^]*?
 /** @type {Record<string, string>} */
 const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", nbsp: "\u00a0", NewLine: "\n",
   Tab: "\t", num: "#", comma: ",", equals: "=", lbrace: "{", rbrace: "}", ldquo: "“", rdquo: "”",
-  lsquo: "‘", rsquo: "’", ndash: "–", mdash: "—", hellip: "…" };
+  lsquo: "‘", rsquo: "’", ndash: "–", mdash: "—", hellip: "…", middot: "·", rarr: "→", larr: "←",
+  times: "×" };
 
 /**
- * Decodes numeric character references, and the named ones that a script may need.
+ * Decodes numeric character references, and the named ones that a script or a quote may need.
  * @param {string} text
  */
 const decode = (text) => text.replace(/&(?:#(x[\da-f]+|\d+);?|(\w+);)/gi, (all, number, name) => {
@@ -105,8 +108,34 @@ export function readRaw(text, node) {
  */
 export function parseElement(text, start, format = {}) {
   const root = openingTag(text, start, format);
-  const next = format.hasExpressions ? TAG_OR_LITERAL : TAG;
   if (root.closedBy === "slash") return root;
+  if (!readChildren(text, root, format)) return { ...root, children: [] };
+  root.closedBy = "tag";
+  return root;
+}
+
+/**
+ * Parses a whole page. The result stands for the document, and has no tag.
+ * @param {string} text
+ * @param {Partial<Format>} format
+ */
+export function parsePage(text, format) {
+  /** @type {Node} */
+  const root = { tag: "", props: {}, places: {}, templated: [], children: [], start: 0, inside: 0,
+    end: text.length, closedBy: "never" };
+  readChildren(text, root, format);
+  return root;
+}
+
+/**
+ * Reads an element's content into it. It reports whether the element was closed before the end of
+ * the text, and before the next of its kind.
+ * @param {string} text
+ * @param {Node} root
+ * @param {Partial<Format>} format
+ */
+function readChildren(text, root, format) {
+  const next = format.hasExpressions ? TAG_OR_LITERAL : TAG;
   const open = [root];
   const close = (/** @type {string} */ tag, /** @type {number} */ end) => {
     const index = open.findLastIndex((node) => node.tag === tag);
@@ -115,7 +144,7 @@ export function parseElement(text, start, format = {}) {
   for (let at = root.inside; open.length > 0;) {
     next.lastIndex = at;
     const found = next.exec(text);
-    if (!found) return { ...root, children: [] };
+    if (!found) return false;
     const [parent, words] = [open.at(-1) ?? root, text.slice(at, found.index)];
     if (words) parent.children.push(decode(format.isJSX ? joinLines(words) : words));
     if (TEMPLATE.test(words)) parent.templated.push("#text");
@@ -128,16 +157,17 @@ export function parseElement(text, start, format = {}) {
     if (!/^<[a-z]/i.test(found[0])) continue;
 
     const node = openingTag(text, found.index, format);
-    if (node.tag === root.tag) return { ...root, children: [] };
+    if (node.tag === root.tag) return false;
     if (BLOCK.test(node.tag) && !format.isJSX) close("p", node.start);
-    if (node.tag === "li" && open.at(-1)?.tag === "li") close("li", node.start);
+    for (const tag of Object.hasOwn(CLOSES, node.tag) && CLOSES[node.tag] || []) {
+      if (open.at(-1)?.tag === tag) close(tag, node.start);
+    }
     open.at(-1)?.children.push(node);
     if (RAW.has(node.tag)) readRaw(text, node);
     else if (!VOID.has(node.tag) && node.closedBy !== "slash") open.push(node);
     at = node.end + Number(node.tag === "pre" && !format.isJSX && text[node.end] === "\n");
   }
-  root.closedBy = "tag";
-  return root;
+  return true;
 }
 
 /**

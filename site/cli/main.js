@@ -2,6 +2,7 @@
 // The package's command, kaen-log. It runs on the package's wasm module, so it needs no Go.
 
 import { check } from "./check.js";
+import { DEMO_COMMANDS, demo } from "./demo.js";
 import { startEngine } from "./engine.js";
 import { play } from "./play.js";
 import { render } from "./render.js";
@@ -9,14 +10,19 @@ import { render } from "./render.js";
 const USAGE = `usage: kaen-log play [FILE] [OPTIONS]     run a scenario; see kaen-log play --help
        kaen-log check FILES... [OPTIONS]  check lessons; see kaen-log check --help
        kaen-log render FILE [OPTIONS]     draw a scenario as SVG; see kaen-log render --help
+       kaen-log DEMO [FLAGS]              run a demo; see kaen-log DEMO --help
        kaen-log version
+
+DEMO is one of ${__KLOG_DEMOS__.map(({ commands }) => commands[0]).join(", ")}.
 `;
+const COMMANDS = ["play", "check", "render", ...DEMO_COMMANDS];
 
 /**
  * @param {string[]} words
  * @returns {Promise<number>} the exit status
  */
 async function main([command, ...rest]) {
+  if (command && DEMO_COMMANDS.includes(command)) return demo(startEngine(), [command, ...rest]);
   switch (command) {
     case "play":
       return play(startEngine(), rest);
@@ -28,7 +34,7 @@ async function main([command, ...rest]) {
       process.stdout.write(`kaen-log ${__KLOG_FILES__.version}\n`);
       return 0;
     case "help": case "--help": case "-h":
-      if (rest[0] && /^(play|check|render)$/.test(rest[0])) return main([rest[0], "--help"]);
+      if (rest[0] && COMMANDS.includes(rest[0])) return main([rest[0], "--help"]);
       process.stdout.write(USAGE);
       return 0;
     default:

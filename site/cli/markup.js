@@ -3,6 +3,7 @@
 import { readExport } from "./engine.js";
 import { descendants } from "./html.js";
 
+/** @import { Format } from "./formats.js" */
 /** @import { Node } from "./html.js" */
 /** @import { Pitfall } from "./pitfalls.js" */
 /** @typedef {{ name: string, type?: { text: string } }[]} Items */
@@ -31,7 +32,7 @@ let declarations;
  * Reports whether a tag can only be a misspelling.
  * @param {string} tag
  */
-export const isUnknownTag = (tag) => /^klog(?!-playground$|-demo$)[\w-]+$/.test(tag);
+export const isUnknownTag = (tag) => /^klog(?!-playground$|-demo$|-quote$)[\w-]+$/.test(tag);
 
 /**
  * Reports whether an element is meant as an incident, even if it is an incomplete one.
@@ -42,7 +43,18 @@ export const hasIncidentParts = (element) =>
 
 /** @type {(node: Node) => Pitfall} */
 export const unknownTag = ({ tag, start }) =>
-  ({ offset: start, message: `unknown element <${tag}>: use <klog-playground> or <klog-demo>` });
+  ({ offset: start,
+    message: `unknown element <${tag}>: use <klog-playground>, <klog-demo> or <klog-quote>` });
+
+/**
+ * Only Vue and JSX have self-closing tags.
+ * @type {(element: Node, format: Format) => Pitfall[]}
+ */
+export function unclosed({ tag, start, closedBy }, { isVue, hasExpressions }) {
+  const isClosed = closedBy === "tag" || closedBy === "slash" && (isVue || hasExpressions);
+  if (isClosed) return [];
+  return [{ offset: start, message: `<${tag}> is not closed: end it with </${tag}>` }];
+}
 
 /**
  * @param {Node} element

@@ -1,4 +1,4 @@
-// Finds the lessons in a page: the elements and the fenced scripts.
+// Finds the lessons in a page: the elements, the quotes and the fenced scripts.
 
 import { LESSON_TAG } from "./files.js";
 import { RAW, openingTag, parseElement, readRaw } from "./html.js";
@@ -8,10 +8,24 @@ import { isUnknownTag } from "./markup.js";
 /** @import { Node } from "./html.js" */
 /** @typedef {{ script: string, start: number }} Fence */
 /**
+ * A fence of any language.
+ * @typedef {object} CodeFence
+ * @property {number} start the offset of its opening line
+ * @property {number} bodyStart
+ * @property {number} bodyEnd
+ * @property {number} end the offset after its closing line
+ * @property {string} margin what stands before it in a list or a quotation
+ * @property {string} info
+ * @property {boolean} isCode false if it holds HTML or more Markdown
+ */
+/**
  * @typedef {object} Lessons
- * @property {Node[]} elements
+ * @property {Node[]} elements the playgrounds and the demos
+ * @property {Node[]} quotes
+ * @property {CodeFence[]} codeFences
+ * @property {{ start: number, end: number }[]} codeSpans
  * @property {Node[]} unknown
- * @property {Fence[]} fences
+ * @property {Fence[]} fences those with a script
  * @property {number[]} quoted the offsets of tags in JavaScript's strings
  * @property {number[]} scriptTags the offsets of <SCRIPT> tags, which JSX takes for components
  * @property {string | undefined} lang
@@ -46,12 +60,15 @@ const DIRECTIVE = new RegExp(String.raw`^\s*\{(admonition|attention|caution|dang
 export function findLessons(text, format, from = 0) {
   const { isMarkdown } = format;
   /** @type {Lessons} */
-  const page = { elements: [], unknown: [], fences: [], quoted: [], scriptTags: [],
-    lang: undefined };
+  const page = { elements: [], quotes: [], codeFences: [], codeSpans: [], unknown: [], fences: [],
+    quoted: [], scriptTags: [], lang: undefined };
   /** @type {(start: number, body: string, marks: Pick<Node, "isRaw" | "isFenced">) => void} */
   const enter = (start, body, marks) => {
     const inner = findLessons(text.slice(0, start) + body, { isMarkdown: !marks.isRaw }, start);
     page.elements.push(...inner.elements.map((element) => ({ ...element, ...marks })));
+    page.quotes.push(...inner.quotes);
+    page.codeFences.push(...inner.codeFences);
+    page.codeSpans.push(...inner.codeSpans);
     page.unknown.push(...inner.unknown);
     page.fences.push(...inner.fences);
   };
@@ -59,10 +76,12 @@ export function findLessons(text, format, from = 0) {
     : format.isComponent ? JAVASCRIPT : COMMENT_OR_TAG, "gim");
   next.lastIndex = from;
   for (let found; (found = next.exec(text));) {
-    const { margin = "", fence, info = "", tag = "", block, string } = found.groups ?? {};
+    const { margin = "", fence, info = "", tag = "", block, string, ticks } = found.groups ?? {};
     const name = tag.slice(1).toLowerCase();
     if (block) {
       enter(next.lastIndex - block.length, block, { isRaw: true });
+    } else if (ticks) {
+      page.codeSpans.push({ start: found.index, end: next.lastIndex });
     } else if (string) {
       if (LESSON_TAG.test(string)) page.quoted.push(found.index + string.search(LESSON_TAG));
     } else if (format.hasExpressions && /^<[A-Z]\w*$/.test(tag)) {
@@ -75,16 +94,17 @@ export function findLessons(text, format, from = 0) {
       closing.lastIndex = Math.min(start, text.length);
       const body = text.slice(start, closing.exec(text)?.index);
       next.lastIndex = closing.lastIndex;
+      const isCode = !RAW_FENCE.test(info) && !DIRECTIVE.test(info);
+      page.codeFences.push({ start: found.index, bodyStart: start, bodyEnd: start + body.length,
+        end: next.lastIndex, margin, info, isCode });
       if (RAW_FENCE.test(info)) enter(start, body, { isRaw: true, isFenced: fence[0] !== ":" });
       if (DIRECTIVE.test(info)) enter(start, body, { isFenced: true });
       if (!/^\s*klog(?![\w-])/i.test(info)) continue;
-      const marks = margin.includes(">") ? " \t>" : " \t";
-      const indent = new RegExp(`^[${marks}]{0,${margin.length}}`, "gm");
-      page.fences.push({ script: body.replace(indent, ""), start });
-    } else if (name === "klog-playground" || name === "klog-demo") {
+      page.fences.push({ script: body.replace(marginPattern(margin), ""), start });
+    } else if (name === "klog-playground" || name === "klog-demo" || name === "klog-quote") {
       const element =
         parseElement(isMarkdown ? unquoted(text, found.index) : text, found.index, format);
-      page.elements.push(element);
+      page[name === "klog-quote" ? "quotes" : "elements"].push(element);
       next.lastIndex = element.end;
     } else if (isUnknownTag(name)) {
       page.unknown.push(openingTag(text, found.index));
@@ -96,6 +116,15 @@ export function findLessons(text, format, from = 0) {
     }
   }
   return page;
+}
+
+/**
+ * Returns a pattern for what Markdown removes from the start of each line of a fence.
+ * @param {string} margin that of the fence's opening line
+ */
+export function marginPattern(margin) {
+  const marks = margin.includes(">") ? " \t>" : " \t";
+  return new RegExp(`^[${marks}]{0,${margin.length}}`, "gm");
 }
 
 /**

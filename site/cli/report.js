@@ -18,7 +18,8 @@ export class Report {
     this.isLenient = false;
     this.errors = 0;
     this.warnings = 0;
-    this.checked = { "script": 0, "golden file": 0, "playground": 0, "incident": 0, "demo": 0 };
+    this.checked = { "script": 0, "golden file": 0, "playground": 0, "incident": 0, "demo": 0,
+      "quote": 0 };
   }
 
   /** @type {(place: Place, message: string) => void} */
