@@ -128,7 +128,8 @@
 // kerr has Kafka's error codes, and trace the events of a run. crashfs is a file system that knows
 // what a power cut keeps. inspect checks, repairs and salvages log directories, including Kafka's,
 // and codec compresses and decompresses records. cli is the command line over the demos, scenario
-// and inspect. demo/golden holds what the demos print; no program that prints may import it.
+// and inspect, and democli is its part for the demos alone. demo/golden holds what the demos print;
+// no program that prints may import it.
 //
 // picture, power, resend and cut draw or run single experiments of the course. They are frozen:
 // they keep working, and new code does not use them.

@@ -17,7 +17,7 @@ import { copied, filesOf, installGenerators, projectOf, run, tool, withViteDev }
 test.describe.configure({ mode: "default" }); // the tools are installed once
 
 const fileOf = (pattern) => readdirSync(join(dist, "embed")).find((name) => pattern.test(name));
-const WASM = `/kaen-log/${fileOf(/\.wasm$/)}`;
+const WASM = `/kaen-log/${fileOf(/^klog\.\w+\.wasm$/)}`;
 const WORKER = `/kaen-log/${fileOf(/^klog-worker\./)}`;
 
 /** With "?copied", it uses a copy of the package's files, as bundlers once had to. */
@@ -30,6 +30,10 @@ for (const [tag, attributes] of [["klog-demo", { demo: "recovery" }],
   document.body.append(Object.assign(document.createElement(tag), attributes,
     isCopied && { base: "/kaen-log/" }));
 }
+document.body.insertAdjacentHTML("beforeend", "<pre>base_offset   7</pre>");
+// Frameworks set a property, if the element has one of that name.
+document.body.append(Object.assign(document.createElement("klog-quote"),
+  { run: "klog idem-demo --resend" }, isCopied && { base: "/kaen-log/" }));
 window.runEngine = async () => {
   const klog = await loadKlog(isCopied ? { wasm: "${WASM}", worker: "${WORKER}" } : {});
   return [klog.rung, (await klog.recoveryDemo()).text];
@@ -47,9 +51,12 @@ function plainProject() {
   return dir;
 }
 
-/** Uses both elements and loadKlog. */
+/** Uses the elements and loadKlog. The quote is first, so that it loads its own module. */
 async function useAll(page, url, rung) {
   await page.goto(url);
+  const quote = page.locator("klog-quote");
+  await quote.getByRole("button", { name: "Run" }).click();
+  await expect(quote.getByRole("status")).toHaveText(/^Identical/);
   const demo = demoOn(page, "en", "recovery");
   await demo.run.click();
   await expect(demo.status).toHaveText(identical("en"));

@@ -6,7 +6,7 @@ import { posix } from "node:path";
 import { test } from "node:test";
 
 const site = new URL("../../", import.meta.url);
-const WIDGETS = ["playground", "incident", "showcase", "demo", "workshop"];
+const WIDGETS = ["playground", "incident", "showcase", "demo", "workshop", "quote"];
 const COMMENT = /\/\*[^]*?\*\//g;
 
 const sources = new Map(["ui/", "js/", "embed/", "runtime/"]

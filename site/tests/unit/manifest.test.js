@@ -1,4 +1,4 @@
-// Compares custom-elements.json, and so element.json and playground.json, with the elements'
+// Compares custom-elements.json, and so the descriptions in embed/, with the elements'
 // classes, types and sources.
 
 import assert from "node:assert/strict";
@@ -36,20 +36,22 @@ const checker = program.getTypeChecker();
 const typeNamed = (name) => checker.getDeclaredTypeOfSymbol(checker.tryGetMemberInModuleExports(
   name, checker.getSymbolAtLocation(program.getSourceFile(typesFile))));
 
-/** The sources that draw each element, beside the shared ones. */
-const VIEWS = {
-  KlogDemo: ["ui/demo"],
-  KlogPlayground: ["ui/playground", "ui/incident", "ui/sweeps", "ui/guide", "ui/source",
-    "ui/editor.js", "ui/lesson-report.js"],
-};
 const SHARED = ["embed/component.js", "embed/fallback.js", "ui/controls.js", "ui/embed-this",
   "ui/player"];
+/** The sources that draw each element. */
+const VIEWS = {
+  KlogDemo: { shared: SHARED, own: ["ui/demo"] },
+  KlogPlayground: { shared: SHARED, own: ["ui/playground", "ui/incident", "ui/sweeps", "ui/guide",
+    "ui/source", "ui/editor.js", "ui/lesson-report.js"] },
+  KlogQuote: { shared: ["ui/controls.js", "ui/player"],
+    own: ["embed/quote-component.js", "ui/quote"] },
+};
 
 test("the exports are the module's", () => {
   assert.deepEqual(Object.keys(built).sort(), namesOf(exports.filter(({ kind }) => kind === "js")));
 });
 
-for (const [prefix, views] of Object.entries(VIEWS)) {
+for (const [prefix, { shared, own: views }] of Object.entries(VIEWS)) {
   const element = declarations.find(({ name }) => name === `${prefix}Element`);
   const { prototype, observedAttributes } = built[element.name];
   const tag = `<${element.tagName}>`;
@@ -70,14 +72,16 @@ for (const [prefix, views] of Object.entries(VIEWS)) {
     // Names with a hyphen are aliases for React.
     const own = Object.entries(Object.getOwnPropertyDescriptors(prototype))
       .filter(([name]) => !/^constructor$|Callback$|-/.test(name))
-      .map(([name, { get, set }]) => [name, !get, !!get && !set]);
+      // A quote's run is an accessor that returns the method.
+      .map(([name, { get, set }]) => [name, !get || name === "run", !!get && !set]);
     assert.deepEqual(element.members.map(({ name, kind, readonly = false }) =>
       [name, kind === "method", readonly]).sort(), own.sort());
   });
 
   test(`${tag}: attributes are observed, and set by their properties`, () => {
     assert.deepEqual(namesOf(element.attributes), observedAttributes.toSorted());
-    for (const { name, fieldName } of element.attributes.filter((each) => each.name !== "lang")) {
+    const reflected = element.attributes.filter((each) => each.name !== "lang");
+    for (const { name, fieldName = name } of reflected) {
       const set = [];
       Reflect.set(prototype, fieldName, "x", { setAttribute: (...pair) => set.push(...pair) });
       assert.deepEqual(set, [name, "x"]);
@@ -87,14 +91,15 @@ for (const [prefix, views] of Object.entries(VIEWS)) {
   test(`${tag}: events and states are those of the types, and the events are dispatched`, () => {
     const events = namesOf(element.events);
     assert.deepEqual(events, namesOf(typeNamed(`${prefix}EventMap`).getProperties()));
-    assert.deepEqual(events, matches(sourceOf(...SHARED, ...views), /emit\("([\w-]+)"/g));
+    assert.deepEqual(events, matches(sourceOf("embed/events.js", ...shared, ...views),
+      /emit\((?:[\w.]+, )?"([\w-]+)"/g));
     assert.deepEqual(namesOf(element.cssStates),
       typeNamed(`${prefix}State`).types.map(({ value }) => value).sort());
   });
 
   test(`${tag}: parts and slots are those of its views`, () => {
-    const source = sourceOf(...SHARED, ...views);
-    const parts = matches(source, /[{,]\s+part: "([\w-]+)"/g)
+    const source = sourceOf(...shared, ...views);
+    const parts = matches(source, /[{,]\s+"?part"?: "([\w-]+)"/g)
       .filter((name) => name !== "flags" || prefix === "KlogDemo");
     assert.deepEqual(namesOf(element.cssParts), parts);
     const slotName =
@@ -126,7 +131,7 @@ test("it has the shape of a manifest", () => {
   const schema = fileURLToPath(import.meta.resolve("custom-elements-manifest/schema"));
   // The schema's types are version 1.0.0, which lacks these fields and lists no elements.
   const known = structuredClone(manifest);
-  const elements = known.modules[0].declarations.splice(0, 2);
+  const elements = known.modules[0].declarations.splice(0, 3);
   for (const element of elements) {
     delete element.cssStates;
     for (const item of [...element.members, ...element.cssProperties]) {

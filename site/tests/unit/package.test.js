@@ -17,8 +17,10 @@ import { ciTest } from "../support/tier.js";
 const FILES = [
   "LICENSE", "README.md", "custom-elements.json", "element.d.mts", "integrity.json", "klog-cli.mjs",
   "klog-cluster.js", "klog-cluster.mjs",
-  "klog-demo.all.js", "klog-demo.bundler.mjs", "klog-demo.js", "klog-demo.mjs", "klog-packed.js",
-  "klog-packed.mjs", "klog-views.js", "klog-views.mjs", "klog-worker.js", "klog.bundler.mjs",
+  "klog-demo.all.js", "klog-demo.bundler.mjs", "klog-demo.js", "klog-demo.mjs",
+  "klog-demos-packed.js", "klog-demos-packed.mjs", "klog-demos.lzma.wasm", "klog-packed.js",
+  "klog-packed.mjs", "klog-quote.js", "klog-quote.mjs", "klog-views.js", "klog-views.mjs",
+  "klog-worker.js", "klog.bundler.mjs",
   "klog.d.mts", "klog.lzma.wasm", "klog.mjs", "klog.wasm", "licenses.txt", "package.json",
 ];
 

@@ -5,14 +5,23 @@ import { h } from "../dom.js";
 import { translator } from "../i18n.js";
 
 /** @import { Controller } from "../controller.js" */
+/** @import { Child } from "../dom.js" */
 /** @import { Lang } from "../types.js" */
-/** @import { Quote } from "./quote.js" */
+
+/**
+ * What the quote's view adds to the bar.
+ * @typedef {object} Parts
+ * @property {object | null} verdict
+ * @property {() => Child} statusView
+ * @property {() => Child} toolsView
+ * @property {() => Child} panelsView
+ */
 
 /**
  * @typedef {object} Bar
  * @property {Lang} lang
  * @property {Controller} controller
- * @property {Quote | null} quote null until its script has loaded
+ * @property {Parts | null} quote null until its script has loaded
  * @property {boolean} isRunning
  * @property {boolean} isAnnounced a screen reader says the verdict when it appears
  * @property {() => unknown} run

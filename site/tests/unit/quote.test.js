@@ -1,0 +1,122 @@
+// The rule that the element and the check share: a quote's block, its command and its verdict.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { parsePage } from "../../cli/html.js";
+import { blockText, findBlock } from "../../ui/quote/block.js";
+import { matchQuote } from "../../ui/quote/match.js";
+import { readSource } from "../../ui/quote/source.js";
+import { judge, judgeOwn, mismatchNote } from "../../ui/quote/verdict.js";
+import { text } from "../support/messages.js";
+
+const t = (key, values) => text("en", key, values);
+const keyOf = (key) => key;
+
+/** Returns the text of the block that a tag after this HTML would quote. */
+const quoted = (html) =>
+  blockText(findBlock(keyOf, parsePage(`${html}<klog-quote>`, {}).children.slice(0, -1).reverse()));
+const sourceOf = (block, run = "klog recovery-demo", previous = []) =>
+  readSource(keyOf, run, () => block, () => previous);
+const matchOf = (block, output) => matchQuote(sourceOf(block).pieces, output.split("\n"));
+const runOf = (output) => ({ lines: output.split("\n"), shape: null });
+
+test("a block has the same lines in every highlighter's markup", () => {
+  const line = (words, inner = words) => `<span class="line">${inner}</span>`;
+  const lines = ["a  1", "", "b &lt;"];
+  for (const html of [
+    `<pre>\n${lines.join("\n")}</pre>`,
+    `<pre><code>${lines.join("<br>")}<br></code></pre> <!-- a note --> `,
+    `<div><button>Copy</button><span class="lang">text</span><pre>${
+      lines.map((each) => line(each)).join("\n")}</pre><div aria-hidden="true">1<br>2</div></div>`,
+    `<pre>${lines.map((each) =>
+      `<span class="token-line">${each || "\n"}<br></span>`).join("")}</pre>`,
+    `<figure><figcaption>Output</figcaption><pre>${lines.map((each) =>
+      `<div><div class="gutter">1</div><div>${each || "\n"}</div></div>`).join("")}</pre></figure>`,
+    `<pre>${lines.map((each) => line(each, `<span class="ln">1</span>${each}\n`)).join("")}</pre>`,
+    `<table><tr><td class=linenos><pre>1\n2\n3</pre><td><pre>${lines.join("\n")}</pre></table>`,
+    `<table><tr><td><pre><span style="user-select: none">1\n</span></pre></td><td><pre>${
+      lines.join("\n")}\n</pre></td></tr></table><p></p>`,
+  ]) {
+    assert.deepEqual(sourceOf(quoted(html)).pieces[0].lines, ["a  1", "", "b <"], html);
+  }
+});
+
+test("only one block, directly before the tag, is a quote", () => {
+  for (const [html, problem] of [
+    ["", "no-block"], ["<pre>a</pre><hr>", "no-block"],
+    ["<pre>a</pre><klog-quote></klog-quote>", "no-block"],
+    ["<pre>a</pre> and", "text"], ["<pre>a</pre><p>คำอธิบาย</p>", "text"],
+    ["<div><pre>a</pre><p>A caption</p></div>", "text"], ["<code>a</code>", "text"],
+    ["<div><pre>a</pre><pre>b</pre></div>", "two-blocks"],
+  ]) {
+    assert.throws(() => quoted(html), { message: `quote.error.${problem}` }, html);
+  }
+});
+
+test("the command is the attribute, the first line or the previous quote's", () => {
+  assert.deepEqual(sourceOf("a", "x", ["y"]).commands, ["x"]);
+  assert.deepEqual(sourceOf("$ z\na", null, ["y"]).commands, ["z"]);
+  assert.deepEqual(sourceOf("$ z \\\n  --flag\na", "x").commands, ["x", "z \\\n  --flag"]);
+  assert.deepEqual(sourceOf("a", null, ["y"]).commands, ["y"]);
+  assert.deepEqual(sourceOf("$ z\r\na\r\n...\r\nb\r\n").pieces,
+    [{ start: 1, lines: ["a"] }, { start: 3, lines: ["b"] }]);
+});
+
+test("a quote that proves nothing is an error", () => {
+  for (const [block, run, problem] of [
+    ["", "x", "empty"], [" \n\n", "x", "empty"], ["…\n\n...", "x", "empty"], ["$ x", null, "empty"],
+    ["a", null, "no-command"], ["$ x\na\n$ y\nb", null, "second-command"],
+    ["a\n$ x", "x", "second-command"],
+  ]) {
+    assert.equal(sourceOf(block, run).error?.message, `quote.error.${problem}`, block);
+  }
+});
+
+const OUTPUT = "== one ==\noffset 7\nend 10\n\n== two ==\noffset 8\nend 10\nคำตัดสิน";
+
+test("identical means whole lines, next to each other, in order and without overlap", () => {
+  for (const block of ["offset 7", "end 10\n\n== two ==\n", "…\noffset 7\n...\nคำตัดสิน\n…",
+    "end 10\n…\nend 10", "offset 7\n…\nend 10"]) {
+    assert.deepEqual(matchOf(block, OUTPUT).mismatches, [], block);
+  }
+  for (const block of ["offset", "ffset 7", " offset 7", "offset 7 ", "offset 7\n\n",
+    "== one ==\nend 10", "offset 8\n…\noffset 7", "offset 7\n…\noffset 7", "offset 7\n….\nคำตัดสิน",
+    "offset 7\n …\nคำตัดสิน", `${OUTPUT}\nmore`]) {
+    assert.notDeepEqual(matchOf(block, OUTPUT).mismatches, [], block);
+  }
+});
+
+test("a stale piece's place has strictly the most of its lines, and at least half", () => {
+  const found = (block) => matchOf(block, OUTPUT).mismatches
+    .map(({ kind, line, printed }) => [kind, line, printed]);
+  assert.deepEqual(found("== two ==\noffset 99"), [["changed", 2, "offset 8"]]);
+  assert.deepEqual(found("$ x\n== one ==\n…\n== two ==\noffset 9\nend 10"),
+    [["changed", 5, "offset 8"]]);
+  assert.deepEqual(found("offset 99\nend 10"), [["no-place", 1, null]], "two places tie");
+  assert.deepEqual(found("== one ==\nx\ny"), [["no-place", 1, null]], "less than half");
+  assert.deepEqual(found("x\n\ny"), [["no-place", 1, null]], "blank lines do not count");
+  assert.deepEqual(found("offset 8\n…\noffset 7"), [["out-of-order", 3, null]]);
+});
+
+test("a difference that cannot be seen is named", () => {
+  for (const [line, cause] of [["offset 7 ", /trailing spaces/], ["offset\t7", /a tab/],
+    ["offset\u00a07", /U\+00A0/], ["offset 7\u200b", /U\+200B/]]) {
+    const [mismatch] = matchOf(`== one ==\n${line}`, OUTPUT).mismatches;
+    assert.match(mismatchNote(t, mismatch), cause);
+  }
+});
+
+test("the verdict counts the quote's lines and bytes, and the lines that are left out", () => {
+  const detailOf = (block) => judge(t, sourceOf(block).pieces, runOf(OUTPUT)).detail;
+  assert.equal(detailOf("คำตัดสิน"), "1 line, 25 bytes");
+  assert.equal(detailOf("…\noffset 7\nend 10\n…"), "2 lines, 16 bytes");
+  assert.equal(detailOf("offset 7\n…\noffset 8"), "2 lines, with 3 left out");
+});
+
+test("the reader's own flags are never called identical", () => {
+  const { pieces } = sourceOf("offset 7");
+  const verdictOf = (output) => judgeOwn(t, pieces, runOf(OUTPUT), runOf(output));
+  assert.deepEqual([verdictOf("offset 7"), verdictOf("other")].map(({ state, detail }) =>
+    [state, detail]), [["own", t("quote.own.same")], ["own", t("quote.own.absent")]]);
+});
