@@ -163,20 +163,3 @@ func piped(t *testing.T, text, command string) string {
 	t.Fatalf("%q is not known here", command)
 	return ""
 }
-
-func TestTheReadmesShowWhatTheDemosPrint(t *testing.T) {
-	excerpt := regexp.MustCompile("\\$ go run ./scripts/klog (.*)\n…\n([^`…]+)")
-	for _, name := range []string{"README.md", "README.th.md"} {
-		page, err := os.ReadFile("../../" + name)
-		demos := excerpt.FindAllSubmatch(page, -1)
-		if len(demos) != 3 {
-			t.Fatalf("%s shows %d demos, want 3 (%v)", name, len(demos), err)
-		}
-		for _, shown := range demos {
-			got := cli.Run(strings.Fields(string(shown[1])), cli.Env{Place: place}).Stdout
-			if !bytes.Contains(got, shown[2]) {
-				t.Errorf("%s shows\n%sbut the demo prints\n%s", name, shown[2], got)
-			}
-		}
-	}
-}

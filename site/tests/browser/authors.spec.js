@@ -39,7 +39,7 @@ for (const lang of ["th", "en"]) {
     const policy = code("Content-Security-Policy: ").replace(/^.*?: /, "").replace(/\s+/g, " ");
     const add = (name, body) =>
       put(mine, `lesson/${name}`, body, { "content-security-policy": policy });
-    expect(files).toHaveLength(6);
+    expect(files).toHaveLength(9);
     for (const file of files) {
       add(`kaen-log/${file.split("/").at(-1)}`, await (await page.request.get(file)).body());
     }
@@ -71,6 +71,11 @@ for (const lang of ["th", "en"]) {
     await run.click();
     await expect(status).toHaveText(identical(lang));
     await expect(page.getByRole("alert")).toHaveCount(0);
+
+    const quote = code("<klog-quote ").replace("```text", "<pre>").replace("```", "</pre>");
+    await page.goto(add("index.html", pageWith(lang, script, quote)));
+    await page.getByRole("button", { name: "Run" }).click();
+    await expect(page.getByRole("status")).toHaveText(pattern(lang, "quote.same"));
     expect(seen).toEqual([]);
 
     await page.goto(add("index.html", pageWith(lang, script, code("<klog-demo "),

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { test } from "node:test";
 
 import { dist } from "../support/dist.js";
@@ -39,6 +39,26 @@ for (const lang of ["th", "en"]) {
     assert.deepEqual(listed.sort(), names.sort());
   });
 }
+
+ciTest("what our own documents quote of the demos is what the demos print", () => {
+  const manual = readdirSync(new URL("../../docs", import.meta.url)).filter((name) =>
+    name.endsWith(".md")).map((name) => `../docs/${name}`);
+  const documents = ["../../README.md", "../../README.th.md", "en/authors.md", "th/authors.md",
+    "../embed/README.md", ...manual];
+  const folder = makeFolder();
+  for (const [index, path] of documents.entries()) {
+    // GitHub and the manual show no quotes, so the documents have tags only in their examples.
+    const sessions = read(path)
+      .match(/^```console\n\$ [^\n>|]*-demo\b[^\n>|]*\n[^]*?^```$/gm) ?? [];
+    const examples = read(path)
+      .match(/^( *```text\n[^`]*```|<pre>[^<]*<\/pre>)\s*<klog-quote.*/gm) ?? [];
+    writeFileSync(join(folder, `${index}-${basename(path)}`), [...examples,
+      ...sessions.map((block) => `${block}\n\n<klog-quote></klog-quote>`)].join("\n\n"));
+  }
+  const { stdout, stderr } = spawnSync(process.execPath,
+    [join(dist, "embed/klog-cli.mjs"), "check", "."], { cwd: folder, encoding: "utf8" });
+  assert.equal(stderr + stdout, "checked 14 quotes: 0 errors, 0 warnings\n");
+});
 
 ciTest("the lessons in the guides pass kaen-log check, pasted into Markdown and MDX", () => {
   const guides = ["en/authors.md", "th/authors.md", "../docs/exercises.md", "../embed/README.md"];
