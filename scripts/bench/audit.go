@@ -40,5 +40,5 @@ func (b *bench) audit() ([]row, error) {
 	}
 	one := compared("`klog audit`, two faults", "ms", each[0].ms)
 	many := compared("with 50 topics of three kinds", "ms", each[1].ms)
-	return []row{one, many.beside("one topic", one.Values, 4)}, nil
+	return []row{one, many.beside("one topic", one.Values)}, nil
 }

@@ -3,7 +3,6 @@ module kaenlog/scripts/bench
 go 1.26.0
 
 require (
-	github.com/rogpeppe/go-internal v1.16.0
 	github.com/twmb/franz-go v1.22.4
 	github.com/twmb/franz-go/pkg/kmsg v1.15.2
 	kaenlog v0.0.0
@@ -13,7 +12,6 @@ require (
 	github.com/hack-pad/hackpadfs v0.2.4 // indirect
 	github.com/klauspost/compress v1.20.5 // indirect
 	github.com/pierrec/lz4/v4 v4.1.34 // indirect
-	golang.org/x/tools v0.53.0 // indirect
 )
 
 replace kaenlog => ../..

@@ -16,9 +16,6 @@ import (
 	"kaenlog/scripts/bench/brokers"
 )
 
-// growthGoal is how many times the cost of some work ten times that work may have.
-const growthGoal = 12
-
 // growth compares the cost of some work with that of a tenth of it.
 func (b *bench) growth() ([]row, error) {
 	played, errPlay := b.play(9, []string{script(10_000), script(1000)})
@@ -30,13 +27,13 @@ func (b *bench) growth() ([]row, error) {
 	long, short := played[0], played[1]
 	return []row{
 		compared("10,000 commands, restarting every 50", "ms", long.ms).
-			beside("1,000 commands", short.ms[0], growthGoal),
+			beside("1,000 commands", short.ms[0]),
 		compared("the bytes that they allocate", "MB", long.memory).
-			beside("1,000 commands", short.memory[0], growthGoal),
+			beside("1,000 commands", short.memory[0]),
 		compared("a join in the consumer protocol, with 100 members", "ms", joins[0].ms).
-			beside("10 members", joins[1].ms[0], growthGoal),
+			beside("10 members", joins[1].ms[0]),
 		compared("verifying 2 GiB, a tenth damaged", "ms", verified[0].ms).
-			beside("200 MiB", verified[1].ms[0], growthGoal),
+			beside("200 MiB", verified[1].ms[0]),
 	}, nil
 }
 

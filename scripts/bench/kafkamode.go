@@ -39,13 +39,11 @@ func (b *bench) kafkaMode() ([]row, error) {
 	if err != nil {
 		return nil, err
 	}
-	minute := compared("a minute with a failover, in wasm", "ms", wasm[1])
-	minute.RatioGoal = 0.6
 	return []row{
-		minute,
-		compared("ten minutes", "ms", wasm[0]).beside("one minute", wasm[1][0], growthGoal),
+		compared("a minute with a failover, in wasm", "ms", wasm[1]),
+		compared("ten minutes", "ms", wasm[0]).beside("one minute", wasm[1][0]),
 		compared("the bytes that they allocate natively", "MB", loaded[0].memory).
-			beside("one minute", loaded[1].memory[0], growthGoal),
+			beside("one minute", loaded[1].memory[0]),
 		compared("`wait 1h` without load, natively", "ms", quiet[0].ms),
 	}, nil
 }

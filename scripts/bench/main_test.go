@@ -15,7 +15,6 @@ import (
 
 func TestARegressionStandsOutFromAnOpenGoal(t *testing.T) {
 	one := func(v float64) []float64 { return []float64{v} }
-	tenth := func(v float64) *baseline { return &baseline{"a tenth", one(v), 12} }
 	for name, c := range map[string]struct {
 		row  row
 		want string
@@ -29,8 +28,6 @@ func TestARegressionStandsOutFromAnOpenGoal(t *testing.T) {
 		"growing up to a goal": {row{Values: one(20), Released: one(16), Goal: 20}, onTarget},
 		"faster, as planned":   {row{Values: one(6), Released: one(10), RatioGoal: 0.6}, onTarget},
 		"not fast enough":      {row{Values: one(7), Released: one(10), RatioGoal: 0.6}, goalOpen},
-		"steep, as before":     {row{Values: one(14), Released: one(14), Baseline: tenth(1)}, goalOpen},
-		"linear, but slower":   {row{Values: one(20), Released: one(10), Baseline: tenth(2)}, regression},
 	} {
 		if got := c.row.verdict(); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
@@ -42,11 +39,11 @@ func TestARowShowsItsRatiosAndItsGoal(t *testing.T) {
 	for want, r := range map[string]row{
 		"| w | 5.12 kB |  | 5 kB | goal open |\n": {What: "w", Unit: "kB",
 			Values: []float64{9, 1, 5.123}, Goal: 5},
-		"| w | 2 ms, 0.5× Kafka | 2× | 0.5× Kafka | **REGRESSION** |\n": serveRow(
-			"w", "ms", [][]float64{{4}, {2}, {1}}, 0.5),
+		"| w | 2 ms, 0.5× Kafka | 2× |  | **REGRESSION** |\n": serveRow(
+			"w", "ms", [][]float64{{4}, {2}, {1}}),
 		// Ratios are paired by round, and a release without values is left out.
 		"| w | 30 ms, 3× (2–4) Kafka |  |  | no target |\n": serveRow(
-			"w", "ms", [][]float64{{100, 1, 10, 100, 1}, {100, 2, 30, 400, 5}}, 0),
+			"w", "ms", [][]float64{{100, 1, 10, 100, 1}, {100, 2, 30, 400, 5}}),
 	} {
 		if got := r.markdown(); got != want {
 			t.Errorf("got %q, want %q", got, want)
@@ -109,6 +106,16 @@ func TestRowsAreMatchedWithTheReleasesByName(t *testing.T) {
 	}
 	if _, err := withRelease([]string{"unreadable", theirs}, parseSizes); err == nil {
 		t.Error("a failure of this tree was ignored")
+	}
+}
+
+func TestEachSourceHasItsOwnWorstLevel(t *testing.T) {
+	levels := []costs{
+		{ms: [][]float64{{1}, {2}}}, {ms: [][]float64{{5}, {3}}}, {ms: [][]float64{{4}, {9}}},
+	}
+	worst, inThisTree := worstLevels(levels, func(c costs) [][]float64 { return c.ms })
+	if !slices.Equal(slices.Concat(worst...), []float64{5, 9}) || inThisTree != 1 {
+		t.Errorf("got %v and level %d, want [[5] [9]] and level 1", worst, inThisTree)
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-const lastRelease = "32c5113a"
+const lastRelease = "a394358d"
 
 // release is the commit that this tree is compared with. The flag -against changes it.
 var release = lastRelease

@@ -23,14 +23,14 @@ type row struct {
 	// A row has at most one goal. Without any, its only target is the tolerance.
 	Goal      float64 // the upper limit of the median; 0 for none
 	RatioGoal float64 // the upper limit of the ratio to the last release; 0 for none
-	Baseline  *baseline
+
+	Baseline *baseline
 }
 
 // baseline is the cost of something else in the same rounds: Kafka, or a tenth of the work.
 type baseline struct {
 	Name   string
 	Values []float64
-	Goal   float64 // the upper limit of the row's cost divided by this one; 0 for none
 }
 
 // ratios divides costs round by round. Lists of different lengths have no pairs, as when the course
@@ -63,13 +63,11 @@ func ratioText(each []float64) string {
 
 // goal describes the row's goal, and reports whether it is met. The text is "" if there is none.
 func (r row) goal() (text string, isMet bool) {
-	switch b := r.Baseline; {
+	switch {
 	case r.Goal > 0:
 		return r.quantity(r.Goal), median(r.Values) <= r.Goal
 	case r.RatioGoal > 0 && r.Released != nil && release == lastRelease:
 		return number(r.RatioGoal) + "× " + release, median(ratios(r.Values, r.Released)) <= r.RatioGoal
-	case b != nil && b.Goal > 0:
-		return number(b.Goal) + "× " + b.Name, median(ratios(r.Values, b.Values)) <= b.Goal
 	}
 	return "", false
 }

@@ -67,7 +67,7 @@ func compared(what, unit string, values [][]float64) row {
 }
 
 // beside returns the row with a baseline.
-func (r row) beside(name string, values []float64, goal float64) row {
-	r.Baseline = &baseline{name, values, goal}
+func (r row) beside(name string, values []float64) row {
+	r.Baseline = &baseline{Name: name, Values: values}
 	return r
 }

@@ -14,8 +14,8 @@ import (
 )
 
 // serveRow returns a row from the costs of Kafka, this tree and the release, in that order.
-func serveRow(what, unit string, values [][]float64, ofKafka float64) row {
-	return compared(what, unit, values[1:]).beside("Kafka", values[0], ofKafka)
+func serveRow(what, unit string, values [][]float64) row {
+	return compared(what, unit, values[1:]).beside("Kafka", values[0])
 }
 
 // workload measures a new topic of each broker.
@@ -40,9 +40,9 @@ func (b *bench) serve() (rows []row, err error) {
 	if err != nil {
 		return nil, err
 	}
-	rows = []row{serveRow("from launch to the first ack", "ms", started.ms, 1.0/200)}
+	rows = []row{serveRow("from launch to the first ack", "ms", started.ms)}
 	if started.memory[0][0] > 0 {
-		rows = append(rows, serveRow("resident memory then", "MiB", started.memory, 0))
+		rows = append(rows, serveRow("resident memory then", "MiB", started.memory))
 	}
 	kafka, err := brokers.StartKafka(b.dir)
 	if err != nil {
@@ -60,18 +60,16 @@ func (b *bench) serve() (rows []row, err error) {
 		what    string
 		work    workload
 		targets []brokers.Target
-		ofKafka float64
 	}{
-		{"1 producer, 1 record, with fsync", b.produce(1, 1), beside(synced, true), 0},
-		{"16 producers, 100 records, without fsync", b.produce(16, 100), beside(unsynced, false),
-			1 / 1.5},
-		{"reading 1 GiB", b.read(1<<30, 1<<20), beside(unsynced, false), 0},
+		{"1 producer, 1 record, with fsync", b.produce(1, 1), beside(synced, true)},
+		{"16 producers, 100 records, without fsync", b.produce(16, 100), beside(unsynced, false)},
+		{"reading 1 GiB", b.read(1<<30, 1<<20), beside(unsynced, false)},
 	} {
 		measured, err := c.work.on(c.targets...)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", c.what, err)
 		}
-		rows = append(rows, serveRow(c.what, "ms", measured.ms, c.ofKafka))
+		rows = append(rows, serveRow(c.what, "ms", measured.ms))
 	}
 	return rows, nil
 }

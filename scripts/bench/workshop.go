@@ -1,35 +1,46 @@
 package main
 
 import (
-	"bytes"
+	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
-
-	"github.com/rogpeppe/go-internal/txtar"
 )
 
-// workshop measures the verdicts of this tree alone, because the last release has no workshop.
+// workshop measures the judge's verdicts, natively and in Chromium.
 func (b *bench) workshop() ([]row, error) {
-	klog := filepath.Join(b.dir, "workshop.exe")
-	if err := b.command(b.root, "go", "build", "-o", klog, "./scripts/klog").Run(); err != nil {
-		return nil, err
-	}
-	files, err := filepath.Glob(filepath.Join(b.root, "engine/internal/workshop/testdata/*.txtar"))
+	rows, err := b.nativeVerdicts()
 	if err != nil {
 		return nil, err
 	}
-	levelOf := func(file string) string { return strings.TrimSuffix(filepath.Base(file), ".txtar") }
-	all, err := sample(b.ctx, 5, files, func(file string) (cost, error) {
-		programs, err := txtar.ParseFile(file)
-		if err != nil {
-			return cost{}, err
-		}
-		cmd := b.command(b.dir, klog, "workshop", levelOf(file), "-")
-		cmd.Stdin = bytes.NewReader(programs.Files[0].Data)
+	sites, err := b.buildSites()
+	if err != nil {
+		return nil, err
+	}
+	inBrowser, err := withRelease(sites, func(site string) (rows []row, err error) {
+		err = b.node(&rows, []string{"DIST=" + site}, "bench-workshop.js")
+		return rows, err
+	})
+	return append(rows, inBrowser...), err
+}
+
+// nativeVerdicts gives this tree's solutions to the klog of each source.
+func (b *bench) nativeVerdicts() ([]row, error) {
+	binaries, err := b.buildKlog()
+	if err != nil {
+		return nil, err
+	}
+	files, err := filepath.Glob(filepath.Join(b.root, "site/content/workshop/*.star"))
+	if err != nil {
+		return nil, err
+	}
+	levelOf := func(file string) string { return strings.TrimSuffix(filepath.Base(file), ".star") }
+	levels, err := sampleEach(b.ctx, 5, files, binaries, func(file, klog string) (cost, error) {
+		cmd := b.command(b.dir, klog, "workshop", levelOf(file), file)
 		start := time.Now()
 		if err := cmd.Run(); err != nil {
-			return cost{}, err
+			return cost{}, fmt.Errorf("%s: %w", cmd, err)
 		}
 		return cost{ms: msSince(start), memory: peakMiB(cmd.ProcessState)}, nil
 	})
@@ -37,30 +48,29 @@ func (b *bench) workshop() ([]row, error) {
 		return nil, err
 	}
 
-	slowest, largest := indexOfWorst(all.ms), indexOfWorst(all.memory)
-	rows := []row{
-		{What: "the slowest solution natively (`" + levelOf(files[slowest]) + "`)",
-			Unit: "ms", Values: all.ms[slowest], Goal: 2000},
+	ms, slowest := worstLevels(levels, func(c costs) [][]float64 { return c.ms })
+	memory, _ := worstLevels(levels, func(c costs) [][]float64 { return c.memory })
+	rows := []row{compared("the slowest solution natively (`"+levelOf(files[slowest])+"`)", "ms", ms)}
+	if median(memory[0]) > 0 {
+		rows = append(rows, compared("the most memory for a solution", "MiB", memory))
 	}
-	if median(all.memory[largest]) > 0 {
-		rows = append(rows, row{What: "the most memory for a solution",
-			Unit: "MiB", Values: all.memory[largest], Goal: 200})
-	}
-	sites, err := b.buildSites()
-	if err != nil {
-		return nil, err
-	}
-	var inBrowser []row
-	err = b.node(&inBrowser, []string{"DIST=" + sites[0]}, "bench-workshop.js")
-	return append(rows, inBrowser...), err
+	return rows, nil
 }
 
-// indexOfWorst returns the subject with the highest median.
-func indexOfWorst(subjects [][]float64) (worst int) {
-	for i, values := range subjects {
-		if median(values) > median(subjects[worst]) {
-			worst = i
+// worstLevels returns, for each source, the rounds of the level with the highest median there. It
+// also returns the index of that level in this tree.
+func worstLevels(levels []costs, of func(costs) [][]float64) (worst [][]float64, inThisTree int) {
+	worst = slices.Clone(of(levels[0]))
+	for i, level := range levels {
+		for source, rounds := range of(level) {
+			if median(rounds) <= median(worst[source]) {
+				continue
+			}
+			worst[source] = rounds
+			if source == 0 {
+				inThisTree = i
+			}
 		}
 	}
-	return worst
+	return worst, inThisTree
 }

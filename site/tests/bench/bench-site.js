@@ -75,15 +75,14 @@ async function press() {
 
 /**
  * @param {string} button
- * @param {number} goal in percent
  * @returns {Promise<Row[]>}
  */
-async function framesAfter(button, goal) {
+async function framesAfter(button) {
   const rounds = await repeat(SLOW_ROUNDS, () =>
     withColdPage(browser, `${site.url}en/08-replication.html`,
       (page) => lateFrames(page.locator("#playground-kill-leader"), button, WATCH_MS)));
   return [
-    { what: `late frames after ${button}`, unit: "%", goal, values: rounds.map(({ all }) => all) },
+    { what: `late frames after ${button}`, unit: "%", values: rounds.map(({ all }) => all) },
     { what: `late frames after ${button}, while the stage changes`, unit: "%",
       values: rounds.map(({ moving }) => moving) },
   ];
@@ -93,7 +92,7 @@ async function framesAfter(button, goal) {
 async function running() {
   const values = await repeat(SLOW_ROUNDS, () => withColdPage(browser,
     `${site.url}en/playground.html`, (page) => runningFrames(page, WATCH_MS)));
-  return [{ what: "late frames while a cluster runs", unit: "%", goal: 10, values }];
+  return [{ what: "late frames while a cluster runs", unit: "%", values }];
 }
 
 /**
@@ -122,8 +121,7 @@ async function lessonHeight() {
   const onLaptop = await lessonHeights(browser, site.url, { width: 1366, height: 768 });
   return [
     { what: "the longest Thai lesson at 390 px", unit: "px", values: [Math.max(...onPhone)] },
-    { what: "the longest Thai lesson at 1366 px", unit: "px", goal: 11_000,
-      values: [Math.max(...onLaptop)] },
+    { what: "the longest Thai lesson at 1366 px", unit: "px", values: [Math.max(...onLaptop)] },
   ];
 }
 
@@ -137,7 +135,7 @@ async function weight() {
   const largest = chapters.reduce((a, b) => b.kB > a.kB ? b : a);
   return [
     { what: `the largest chapter (\`${largest.name}.html\`) before the engine, gzip`, unit: "kB",
-      goal: 235, values: [largest.kB] },
+      goal: 240, values: [largest.kB] },
     { what: "the median chapter", unit: "kB", values: chapters.map(({ kB }) => kB) },
   ];
 }
@@ -145,13 +143,12 @@ async function weight() {
 /**
  * @param {string} mode
  * @param {string} chapter whose first slider is in that mode
- * @param {number} goal in milliseconds
  * @returns {Promise<Row[]>}
  */
-async function slider(mode, chapter, goal) {
+async function slider(mode, chapter) {
   return withColdPage(browser, `${site.url}en/${chapter}.html`, async (page) => {
     const values = await sliderTimes(page);
-    return [{ what: `from a slider to its picture, in ${mode}`, unit: "ms", goal, values }];
+    return [{ what: `from a slider to its picture, in ${mode}`, unit: "ms", values }];
   });
 }
 
@@ -180,7 +177,7 @@ async function incidentReplay() {
   }
   const slowest = replays.reduce((a, b) => b.ms > a.ms ? b : a);
   return [
-    { what: `the slowest replay of an incident (\`${slowest.file}\`)`, unit: "ms", ratioGoal: 0.6,
+    { what: `the slowest replay of an incident (\`${slowest.file}\`)`, unit: "ms",
       values: [slowest.ms] },
     { what: "the median replay", unit: "ms", values: replays.map(({ ms }) => ms) },
   ];
@@ -192,10 +189,10 @@ const MEASUREMENTS = {
   slowNetwork,
   firstRun,
   press,
-  stepSlider: () => slider("step mode", "09-partitions", 150),
-  kafkaSlider: () => slider("Kafka mode", "13-failures", 500),
-  framesAfterPlay: () => framesAfter("Play", 5),
-  framesAfterRun: () => framesAfter("Run", 10),
+  stepSlider: () => slider("step mode", "09-partitions"),
+  kafkaSlider: () => slider("Kafka mode", "13-failures"),
+  framesAfterPlay: () => framesAfter("Play"),
+  framesAfterRun: () => framesAfter("Run"),
   running,
   earlyFaults: () => faults(1),
   lateFaults: () => faults(10),

@@ -40,7 +40,7 @@ async function timeVerdict({ editor, button }, program) {
 }
 
 /** Finds the slowest level for one kind of program, and measures that one again. */
-async function slowest(noun, programOf, goal) {
+async function slowest(noun, programOf, ratioGoal) {
   const time = (name) =>
     inLevel(name, (level, start) => timeVerdict(level, programOf(name, start)));
   const timed = [];
@@ -48,7 +48,7 @@ async function slowest(noun, programOf, goal) {
   const [{ name }] = timed.sort((a, b) => b.ms - a.ms);
   const values = [];
   while (values.length < ROUNDS) values.push(await time(name));
-  return { what: `the slowest ${noun} in Chromium (\`${name}\`)`, unit: "ms", values, goal };
+  return { what: `the slowest ${noun} in Chromium (\`${name}\`)`, unit: "ms", values, ratioGoal };
 }
 
 /** Returns the time from each key to its frame, for the keys that are typed during a search. */
@@ -69,10 +69,10 @@ async function timeTyping({ editor, button, searching }) {
 }
 
 console.log(JSON.stringify([
-  await slowest("starting program", (_, start) => start, 1000),
+  await slowest("starting program", (_, start) => start),
   // The page has no recording of this one.
-  await slowest("starting program with a comment added", (_, start) => `${start}#\n`, 1000),
-  await slowest("solution", solutionOf, 8000),
+  await slowest("starting program with a comment added", (_, start) => `${start}#\n`, 0.6),
+  await slowest("solution", solutionOf, 0.7),
   { what: "from a key to its frame, during a search", unit: "ms",
     values: await inLevel("points", timeTyping) },
 ]));
