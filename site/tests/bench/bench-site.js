@@ -11,6 +11,7 @@ import { firstEvidence, incidentPages, replayTimes } from "./incidents.js";
 import { lessonHeights, lessons } from "./lengths.js";
 import { lateFrames, pressTimes } from "./motion.js";
 import { scrollTo, timeClick, withColdPage } from "./probes.js";
+import { firstRuns } from "./quote.js";
 import { faultTimes, runningFrames } from "./running.js";
 import { sliderTimes } from "./slider.js";
 import { firstPress, slowProxy } from "./slow-network.js";
@@ -64,6 +65,24 @@ async function firstRun() {
       return timeClick(run);
     }));
   return [{ what: "the first Run in chapter 3", unit: "ms", values }];
+}
+
+/** @returns {Promise<Row[]>} */
+async function quote() {
+  const rounds = await repeat(SLOW_ROUNDS, () => firstRuns(browser, site));
+  const ofDemo = { what: "all that `<klog-demo>` downloads for its first Run, gzip", unit: "kB",
+    values: rounds.map(({ demo }) => demo.kB) };
+  const both = rounds.flatMap(({ demo, quote }) => quote ? { demo, quote } : []);
+  if (both.length === 0) return [ofDemo]; // a release from before quotes
+  return [
+    { what: "all that a quote downloads for its first Run, gzip", unit: "kB", goal: 1250,
+      values: both.map(({ quote }) => quote.kB) },
+    ofDemo,
+    { what: "slow network: from a quote's Run to its verdict", unit: "ms",
+      values: both.map(({ quote }) => quote.ms) },
+    { what: "that wait, as a share of the wait for `<klog-demo>`", unit: "%", goal: 55,
+      values: both.map(({ demo, quote }) => 100 * quote.ms / demo.ms) },
+  ];
 }
 
 /** @returns {Promise<Row[]>} */
@@ -188,6 +207,7 @@ const MEASUREMENTS = {
   weight,
   slowNetwork,
   firstRun,
+  quote,
   press,
   stepSlider: () => slider("step mode", "09-partitions"),
   kafkaSlider: () => slider("Kafka mode", "13-failures"),

@@ -20,6 +20,7 @@ const until = (time) => new Promise((resolve) => setTimeout(resolve, time - perf
  */
 export async function slowProxy(url) {
   let freeAt = 0;
+  let sentBytes = 0;
   /** @type {Set<Socket>} */
   const sockets = new Set();
   const proxy = createServer(async (client) => {
@@ -36,6 +37,7 @@ export async function slowProxy(url) {
           freeAt = Math.max(freeAt, performance.now() - 10) + slice.length / BYTES_PER_MS;
           await until(freeAt);
           client.write(slice);
+          sentBytes += slice.length;
         }
       }
     } catch { /* the proxy was closed */ }
@@ -44,6 +46,8 @@ export async function slowProxy(url) {
   await new Promise((resolve) => proxy.listen(0, "127.0.0.1", () => resolve(null)));
   return {
     url: `http://127.0.0.1:${/** @type {AddressInfo} */ (proxy.address()).port}/`,
+    /** Returns all that the line has carried to the browser, with the headers. */
+    sentBytes: () => sentBytes,
     close() {
       for (const socket of sockets) socket.destroy();
       proxy.close();

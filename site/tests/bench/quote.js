@@ -1,0 +1,43 @@
+// The first Run of a quote and of a demo, each alone on an author's page, on the slow network.
+
+import { pageOf, put } from "../support/element.js";
+import { timeClick, withColdPage } from "./probes.js";
+import { slowProxy } from "./slow-network.js";
+
+/** @import { Browser } from "@playwright/test" */
+/** @import { Site } from "../support/server.js" */
+
+const MARKUP = {
+  "klog-quote": '<pre>base_offset   7</pre><klog-quote run="klog idem-demo --resend"></klog-quote>',
+  "klog-demo": '<klog-demo demo="dedup" section="resend"></klog-demo>',
+};
+
+/**
+ * Returns what the page downloads, and the time from the press to the verdict. It returns null if
+ * the site does not have the element.
+ * @param {Browser} browser
+ * @param {Site} site
+ * @param {keyof typeof MARKUP} tag
+ */
+async function firstRun(browser, site, tag) {
+  const path = `lesson/${tag}.html`;
+  put(site, path, pageOf({ tags: MARKUP[tag], lang: "th" }));
+  const proxy = await slowProxy(site.url);
+  const ms = await withColdPage(browser, proxy.url + path, async (page) => {
+    const run = page.locator(`${tag} [part=run]`);
+    return await run.count() > 0 ? timeClick(run) : null;
+  });
+  proxy.close();
+  return ms === null ? null : { ms, kB: proxy.sentBytes() / 1000 };
+}
+
+/**
+ * @param {Browser} browser
+ * @param {Site} site
+ */
+export async function firstRuns(browser, site) {
+  const quote = await firstRun(browser, site, "klog-quote");
+  const demo = await firstRun(browser, site, "klog-demo");
+  if (!demo) throw new Error("the site has no <klog-demo>");
+  return { quote, demo };
+}
