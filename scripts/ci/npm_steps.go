@@ -44,10 +44,26 @@ func (s *session) webkitTests() error {
 }
 
 func (s *session) generatorTests() error {
-	if err := s.require(hugo); err != nil {
+	if err := errors.Join(s.require(hugo), s.require(pandoc)); err != nil {
+		return err
+	}
+	if err := s.installMkDocs(); err != nil {
 		return err
 	}
 	return s.inFullTier().onSite("test:generators", chromium)
+}
+
+// installMkDocs installs the pinned MkDocs Material where site/tests/support/quote-sites.js looks
+// for it, unless MKDOCS names another installation. Debian's release is too old.
+func (s *session) installMkDocs() error {
+	if os.Getenv("MKDOCS") != "" {
+		return nil
+	}
+	if err := s.require(venv); err != nil {
+		return err
+	}
+	return s.installInVenv(filepath.Join(s.root, ".build", "tools", "mkdocs"),
+		"--requirement=site/tests/ways/material/requirements.txt")
 }
 
 // installTests compiles as a release does: without -trimpath, Go could cache nothing of the

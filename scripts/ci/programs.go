@@ -89,14 +89,20 @@ func (s *session) installPythonLinters(dir string) error {
 	if client == nil {
 		return fmt.Errorf("%s/languages.json pins no release of confluent-kafka", programsDir)
 	}
+	return s.installInVenv(dir, ruff, mypy, string(client))
+}
+
+// installInVenv runs pip install with args in the virtual environment dir, which it creates if
+// necessary.
+func (s *session) installInVenv(dir string, args ...string) error {
 	python := filepath.Join(dir, "bin", "python")
-	_, err = s.ask(program(python, "-c", "import pip"))
+	_, err := s.ask(program(python, "-c", "import pip"))
 	if err != nil {
 		err = s.show(program("python3", "-m", "venv", "--clear", dir))
 		if err != nil {
 			return err
 		}
 	}
-	return s.show(program(python, "-m", "pip", "install", "--quiet", "--disable-pip-version-check",
-		ruff, mypy, string(client)))
+	install := []string{python, "-m", "pip", "install", "--quiet", "--disable-pip-version-check"}
+	return s.show(program(append(install, args...)...))
 }

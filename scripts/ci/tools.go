@@ -34,6 +34,8 @@ var (
 		"install the TLWG fonts"}
 	hugo = need{"Hugo", onPath(cmp.Or(os.Getenv("HUGO"), "hugo")), []string{"hugo"},
 		"install Hugo, or set HUGO to its path"}
+	pandoc = need{"Pandoc", onPath(cmp.Or(os.Getenv("PANDOC"), "pandoc")), []string{"pandoc"},
+		"install Pandoc, or set PANDOC to its path"}
 	webkit = need{"WebKitGTK", onPath("WebKitWebDriver", "xvfb-run", "xauth"),
 		[]string{"webkit2gtk-driver", "xvfb", "xauth"},
 		"install WebKitWebDriver and xvfb-run (Linux only)"}
@@ -98,7 +100,8 @@ func (s *session) installTools() error {
 		needs = append(needs, compiler, thaiFonts)
 	}
 	if s.isFull() {
-		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, kcat, kafkaPython, pip, venv)
+		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, pandoc, kcat, kafkaPython,
+			pip, venv)
 	}
 	return s.install(needs...)
 }
