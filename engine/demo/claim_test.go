@@ -158,19 +158,19 @@ func TestPathOfAFileIsRefused(t *testing.T) {
 
 func TestDemosReplaceTheirOwnFiles(t *testing.T) {
 	fsys := memory(t)
-	var last map[string]string
+	left := map[string]map[string]string{} // by demo
 	for range 2 {
 		for _, spec := range demo.Specs() {
 			do(t, fsys, "d", spec.Name, goldenFlags(spec))
-			last = contents(t, fsys, "d")
+			left[spec.Name] = contents(t, fsys, "d")
 			alone := memory(t)
 			do(t, alone, "d", spec.Name, goldenFlags(spec))
-			sameContents(t, last, contents(t, alone, "d"))
+			sameContents(t, left[spec.Name], contents(t, alone, "d"))
 		}
 	}
 	for _, name := range []string{"d/produce/00000000000000000000.log",
 		"d/idem/00000000000000000000.log"} {
-		if last[name] == "" {
+		if left["recovery"][name] == "" {
 			t.Errorf("recovery-demo left no %s", name)
 		}
 	}

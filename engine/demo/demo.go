@@ -64,6 +64,7 @@ func (e *env) run(spec Spec, fsys vfs.FS, dir string) (*Run, error) {
 		return nil, fmt.Errorf("unknown demo %q", spec.Name)
 	}
 	e.fs, e.root = fsys, dir
+	given := e.o // a demo may change its own copy
 	var sections []*Section
 	err := catchAbort(func() { sections = d.run(e) })
 	stopErr := e.stopBrokers()
@@ -73,7 +74,7 @@ func (e *env) run(spec Spec, fsys vfs.FS, dir string) (*Run, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", spec.Name, err)
 	}
-	run := &Run{Demo: spec.Name, Flags: spec.values(e.o), Golden: spec.golden(e.o),
+	run := &Run{Demo: spec.Name, Flags: spec.values(given), Golden: spec.golden(given),
 		Events: e.rec.Entries(), Bytes: e.bytes, Story: e.story.json()}
 	for _, s := range sections {
 		if e.o.English {

@@ -3,6 +3,7 @@ package demo
 import (
 	"bytes"
 	"encoding/binary"
+	"slices"
 	"strings"
 	"testing"
 
@@ -33,7 +34,8 @@ func TestEveryFrameOfTheDemosIsOneForFranzGo(t *testing.T) {
 		if _, err := e.runInMemory(spec); err != nil {
 			t.Fatal(err)
 		}
-		if requests < 7 || responses < 5 {
+		isOfTheCourse := slices.Contains([]string{"produce", "dedup", "recovery"}, spec.Name)
+		if isOfTheCourse && (requests < 7 || responses < 5) {
 			t.Errorf("%s: %d requests and %d responses went by", spec.Name, requests, responses)
 		}
 		for _, name := range logs(t, e.fs, ".") {

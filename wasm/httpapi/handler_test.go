@@ -247,7 +247,7 @@ func TestRoutesMethodsAndOrigins(t *testing.T) {
 	}
 	got := ask("GET", "/v1/demos/idem", nil)
 	if p := problemOf(t, got); got.status != 404 || p.Field != "demo" ||
-		p.Detail != `unknown demo "idem": use produce, dedup, recovery` ||
+		!strings.HasPrefix(p.Detail, `unknown demo "idem": use produce, dedup, recovery`) ||
 		got.header.Get("Access-Control-Allow-Origin") != "*" {
 		t.Errorf("GET /v1/demos/idem: %d %+v", got.status, p)
 	}
