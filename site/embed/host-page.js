@@ -52,6 +52,20 @@ export function availableHeight(host, height) {
 }
 
 /**
+ * Returns the space in pixels that the page's margins put above an element, or above the paragraph
+ * that it begins. Margins that touch collapse into the largest.
+ * @param {Element} host
+ */
+export function marginAbove(host) {
+  const parent = host.parentElement;
+  const outer = !host.previousElementSibling && parent?.localName === "p" ? parent : host;
+  /** @type {(element: Element | null, side: "marginTop" | "marginBottom") => number} */
+  const margin = (element, side) => element && parseFloat(getComputedStyle(element)[side]) || 0;
+  return Math.max(margin(host, "marginTop"), margin(outer, "marginTop"),
+    margin(outer.previousElementSibling, "marginBottom"));
+}
+
+/**
  * Calls back when an element comes into view or an ancestor's transition ends. A slide has its
  * final position only then.
  * @param {HTMLElement} host

@@ -10,7 +10,7 @@ import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
 import { barView } from "../ui/quote/bar.js";
 import { emit, emitError } from "./events.js";
-import { whenIn } from "./host-page.js";
+import { marginAbove, whenIn } from "./host-page.js";
 import { QuoteSession } from "./quote-session.js";
 import { getSession, setup } from "./session.js";
 import { Shadow } from "./shadow.js";
@@ -61,6 +61,8 @@ export class QuoteComponent {
     this.isAnnounced = true;
     /** @type {IntersectionObserver | null} of loading="lazy" */
     this.observer = null;
+    /** in pixels; the bar moves up by this, so that it stands with its block */
+    this.marginAbove = 0;
     this.isDirty = false;
   }
 
@@ -98,6 +100,7 @@ export class QuoteComponent {
     this.observer?.disconnect();
     if (host.loading === "eager") this.preload();
     if (host.loading === "lazy") this.observer = whenIn(host, "near", () => this.preload());
+    this.marginAbove = marginAbove(host);
     this.shadow.forgetStyles();
     this.render();
   }
@@ -277,13 +280,13 @@ export class QuoteComponent {
 
   /** @private */
   render() {
-    const { controller, lang, quote, script, shadow, views, isAnnounced } = this;
+    const { controller, lang, quote, script, shadow, views, isAnnounced, marginAbove } = this;
     this.isDirty = false;
     shadow.setState(controller.state);
     const pictureStyles = views ? [views.styles, ...views.loadedStyles()] : [];
     shadow.setStyles([shellStyles, barStyles, ...pictureStyles, script?.styles ?? ""]);
     const focused = shadow.root.activeElement;
-    render(shadow.root, barView({ lang, controller, quote, isAnnounced,
+    render(shadow.root, barView({ lang, controller, quote, isAnnounced, marginAbove,
       isRunning: this.running !== null, run: () => this.run(), stop: () => this.stop() }));
     // The Stop button must not take the focus with it when a run ends.
     if (focused?.matches(".stop[hidden]")) focusNearButton(focused);

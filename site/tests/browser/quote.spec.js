@@ -182,6 +182,20 @@ for (const [name, writing, loaded] of [
   });
 }
 
+test("the bar stands close under its block, whatever the theme's margins", async ({
+  page, write,
+}) => {
+  for (const style of ["", "* { margin: 0 }", "pre { margin: 30px }", "klog-quote { margin: 2em }",
+    "* { margin: 0 } pre { margin: 2px }"]) {
+    await write({ tags: quote(RESEND), head: `<style>${style}</style>` });
+    const [block, bar] = [page.locator("pre"), quoteOn(page).host.getByRole("group")];
+    const { y, height } = await block.boundingBox();
+    const gap = (await bar.boundingBox()).y - y - height;
+    expect(gap, style).toBeGreaterThanOrEqual(2);
+    expect(gap, style).toBeLessThanOrEqual(4.5);
+  }
+});
+
 test('loading="lazy" starts the engine, and runs nothing', async ({ page, write }) => {
   const heard = await hear(page);
   await write({ tags: quote(RESEND, `run="${COMMAND}" loading="lazy"`) });

@@ -24,6 +24,7 @@ import { translator } from "../i18n.js";
  * @property {Parts | null} quote null until its script has loaded
  * @property {boolean} isRunning
  * @property {boolean} isAnnounced a screen reader says the verdict when it appears
+ * @property {number} marginAbove what the page puts between the block and the bar, in pixels
  * @property {() => unknown} run
  * @property {() => void} stop
  */
@@ -34,7 +35,8 @@ export function barView(bar) {
   const t = translator(lang);
   const { state, alert } = controller;
   return [
-    h("div", { "class": "ui quote", "role": "group", lang, "aria-label": t("quote.hint") },
+    h("div", { "class": "ui quote", "role": "group", lang, "aria-label": t("quote.hint"),
+      "vars": { "margin-above": `${bar.marginAbove}px` } },
       h("div", { "part": "controls", "class": "quote-bar task", "data-state": state },
         button(t("run.run"), bar.run, { part: "run", class: "tool runs", disabled: isRunning }),
         statusView(bar),
