@@ -1,7 +1,7 @@
 // Finds the lessons in a page: the elements, the quotes and the fenced scripts.
 
 import { LESSON_TAG } from "./files.js";
-import { RAW, openingTag, parseElement, readRaw } from "./html.js";
+import { RAW, descendants, openingTag, parseElement, readRaw } from "./html.js";
 import { isUnknownTag } from "./markup.js";
 
 /** @import { Format } from "./formats.js" */
@@ -105,6 +105,8 @@ export function findLessons(text, format, from = 0) {
       const element =
         parseElement(isMarkdown ? unquoted(text, found.index) : text, found.index, format);
       page[name === "klog-quote" ? "quotes" : "elements"].push(element);
+      page.quotes.push(...descendants(element).filter((node) => node.tag === "klog-quote")
+        .map(({ start }) => parseElement(text, start, format)));
       next.lastIndex = element.end;
     } else if (isUnknownTag(name)) {
       page.unknown.push(openingTag(text, found.index));

@@ -27,6 +27,8 @@ export class QuoteSession {
     this.loadScript = once(setup.loadQuote ?? session.script(quote, quoteIntegrity));
     /** @private @type {Engine | null} of the small module */
     this.demos = null;
+    /** @private @type {Set<User>} the quotes among the page's elements */
+    this.users = new Set();
   }
 
   /**
@@ -44,15 +46,16 @@ export class QuoteSession {
 
   /** @param {User} user */
   join(user) {
+    this.users.add(user);
     this.whole.users.add(user);
   }
 
   /**
-   * The last user to leave ends the workers.
+   * The last quote to leave ends the small module's worker.
    * @param {User} user
    */
   leave(user) {
     this.whole.leave(user);
-    if (this.whole.users.size === 0) this.demos?.stop();
+    if (this.users.delete(user) && this.users.size === 0) this.demos?.stop();
   }
 }

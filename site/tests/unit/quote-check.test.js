@@ -49,6 +49,7 @@ function writablePages(offset) {
       `.. raw:: html\n\n   ${TAG}\n`, 5],
     "literal.rst": [`It prints::\n\n${indented(text, "  ")}\n\n.. raw:: html\n\n  ${TAG}\n`, 4],
     "code.html": [`<main><p>Words\n<pre><code>${text}\n</code></pre>\n<p>${TAG}</main>`, 3],
+    "fallback.html": [`<klog-demo><pre>${text}</pre>${TAG}</klog-demo>`, 2],
     "pre.html": [`<pre>\n${text}</pre><!-- live -->${TAG}`, 3],
   };
 }
@@ -78,7 +79,7 @@ test("a stale quote is an error, with its file, its line and both texts", () => 
 ciTest("every kind of page is judged, and a folder is not lenient", () => {
   const pagesWith = (offset) => ({ ...writablePages(offset), ...otherPages(offset) });
   const fresh = kaenLog(folderOf(textsOf(pagesWith(7))), "check", ".", "--strict");
-  assert.equal(fresh.stderr + fresh.stdout, "checked 20 quotes: 0 errors, 0 warnings\n");
+  assert.equal(fresh.stderr + fresh.stdout, "checked 1 demo, 21 quotes: 0 errors, 0 warnings\n");
   const stale = kaenLog(folderOf(textsOf(pagesWith(99))), "check", ".");
   assert.deepEqual(stale.stderr.match(/^\S+ .*?(?=:)/gm).sort(), Object.entries(pagesWith(99))
     .map(([name, [, line]]) => `${name}:${line}: the quote is stale`).sort());
