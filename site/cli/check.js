@@ -83,8 +83,9 @@ export async function check(engine, args) {
   }
   const summary = report.summary();
   if (!summary) {
-    process.stderr.write("kaen-log: check: found nothing to check: no .klog file, klog fence, " +
-      "<klog-quote>, <klog-playground> or <klog-demo>\n");
+    const why = report.printed.size > 0 ? "see the lines above"
+      : "no .klog file, klog fence, <klog-quote>, <klog-playground> or <klog-demo>";
+    process.stderr.write(`kaen-log: check: found nothing to check: ${why}\n`);
     return 1;
   }
   process.stdout.write(`${summary}\n`);

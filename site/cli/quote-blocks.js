@@ -12,6 +12,8 @@ import { descendants, parsePage } from "./html.js";
 
 /** A last line that a generator turns into an element, such as the end of a container. */
 const GENERATED = /(^|\n)[ \t>]*(:::|<<<|--8<--|\{).*\s*$/;
+/** These only keep Liquid and Jinja away from a block, and leave nothing in the page. */
+const RAW_TAG = /\{%-?\s*(end)?raw\s*-?%\}/g;
 
 export class QuoteBlocks {
   /**
@@ -99,7 +101,7 @@ export class QuoteBlocks {
  * @param {Lessons} lessons
  */
 function asHTML(text, { codeFences, codeSpans }) {
-  const characters = text.split("");
+  const characters = text.replace(RAW_TAG, (tag) => " ".repeat(tag.length)).split("");
   for (const { start, bodyStart, bodyEnd, end, isCode } of codeFences) {
     if (isCode) characters.fill(" ", start, end).splice(start, 4, ..."<hr>");
     else characters.fill(" ", start, bodyStart).fill(" ", bodyEnd, end);

@@ -125,11 +125,12 @@ export const lineInPage = ({ text }, { span }, line) =>
   Math.min(lineAt(text, span.start) + line - 1, lineAt(text, span.end));
 
 /**
- * Reports whether --update can repair a stale quote as a whole.
+ * Reports whether --update can repair a stale quote as a whole. After an author's slip, the lines
+ * of the place would replace a gap, a command or a true line.
  * @param {Judged} quote
  */
 export const isRepairable = ({ block, mismatches }) =>
-  block.encode !== null && mismatches.every(({ kind }) => kind === "changed");
+  block.encode !== null && mismatches.every(({ kind, slip }) => kind === "changed" && !slip);
 
 /** @type {(context: Context, quote: Judged) => string} */
 function staleMessage({ updates }, quote) {

@@ -46,6 +46,7 @@ export const errorText = (t, thrown) => formatMessage(t, serializeError(thrown))
  */
 function formatMessage(t, error) {
   const { url = "", limitMs = 0 } = error.detail;
+  if (error.code === "usage" && error.message.endsWith("?")) return error.message;
   // The text for a usage error adds its own full stop.
   const message = error.code === "usage" ? error.message.replace(/\.$/, "") : error.message;
   const values = { ...error.detail, message, seconds: limitMs / 1000,

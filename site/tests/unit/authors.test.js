@@ -14,7 +14,7 @@ import { ciTest } from "../support/tier.js";
 
 /** The messages that the troubleshooting table explains. */
 const KEYS = ["error.missing", "error.html", "error.blocked", "error.blocked-html", "error.disk",
-  "error.sandbox", "error.integrity", "play.differs"];
+  "error.sandbox", "error.integrity", "play.differs", "quote.note.no-place"];
 
 const read = (path) => readFileSync(new URL(`../../content/${path}`, import.meta.url), "utf8");
 

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { chmodSync, lstatSync, readFileSync, readdirSync, statSync, symlinkSync, writeFileSync }
-  from "node:fs";
+import { chmodSync, lstatSync, mkdtempSync, readFileSync, readdirSync, statSync, symlinkSync,
+  writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -14,8 +14,10 @@ import { ciTest } from "../support/tier.js";
 const kaenLog = (cwd, ...words) => spawnSync(process.execPath,
   [join(dist, "embed/klog-cli.mjs"), ...words], { cwd, encoding: "utf8" });
 
+const root = makeFolder();
+
 function folderOf(files) {
-  const folder = makeFolder();
+  const folder = mkdtempSync(join(root, "pages-"));
   for (const [name, data] of Object.entries(files)) writeFileSync(join(folder, name), data);
   return folder;
 }
@@ -40,6 +42,7 @@ function writablePages(offset) {
     "quotation.md": [indented(`${fence(lines)}\n\n${TAG}`, "> "), 3],
     "indented.md": [`A \`<script>\`:\n\n${indented(text, "    ")}\n\n${TAG}`, 4],
     "wrapped.md": [`<div>\n\n${fence(lines)}\n\n</div>\n\n<p>${TAG}</p>`, 5],
+    "liquid.md": [`{% raw %}\n${fence(lines)}\n{% endraw %}\n\n${TAG}`, 4],
     "pre.md": [`<pre>\n${text}\n</pre>\n\n${TAG}`, 3],
     "myst.md": [`${fence([":linenos:", "", ...lines], "{code-block} text")}\n\n${
       fence([TAG], "{raw} html")}`, 5],
@@ -79,7 +82,7 @@ test("a stale quote is an error, with its file, its line and both texts", () => 
 ciTest("every kind of page is judged, and a folder is not lenient", () => {
   const pagesWith = (offset) => ({ ...writablePages(offset), ...otherPages(offset) });
   const fresh = kaenLog(folderOf(textsOf(pagesWith(7))), "check", ".", "--strict");
-  assert.equal(fresh.stderr + fresh.stdout, "checked 1 demo, 21 quotes: 0 errors, 0 warnings\n");
+  assert.equal(fresh.stderr + fresh.stdout, "checked 1 demo, 22 quotes: 0 errors, 0 warnings\n");
   const stale = kaenLog(folderOf(textsOf(pagesWith(99))), "check", ".");
   assert.deepEqual(stale.stderr.match(/^\S+ .*?(?=:)/gm).sort(), Object.entries(pagesWith(99))
     .map(([name, [, line]]) => `${name}:${line}: the quote is stale`).sort());
@@ -160,19 +163,21 @@ ciTest("--update leaves what it cannot repair, and then fails", () => {
   const [first] = linesWith(7);
   const files = { ...textsOf(otherPages(99)),
     "no-place.md": `${fence(["base_offset   99"])}\n\n${TAG}`,
+    "gap.md": `${fence([...linesWith(7), "... "])}\n\n${TAG}`,
+    "shifted.md": `${fence([...linesWith(7), "== ช่องโหว่ · ข้ามไปสามลำดับ =="])}\n\n${TAG}`,
     "half.md": `${fence([...linesWith(99), "…", "nowhere"])}\n\n${TAG}` };
   const latin1 = Buffer.concat([Buffer.from([0xe9]), Buffer.from(`<pre>${first}\n?</pre>${TAG}`)]);
   const folder = folderOf({ ...files, "latin1.html": latin1 });
   const before = contentsOf(folder);
   const { status, stdout, stderr } = kaenLog(folder, "check", ".", "--update");
-  assert.deepEqual([status, stdout], [1, "checked 6 quotes: 7 errors, 0 warnings\n"]);
+  assert.deepEqual([status, stdout], [1, "checked 8 quotes: 9 errors, 0 warnings\n"]);
   assert.match(stderr, /^latin1.html:1: cannot be updated: save it as UTF-8 first$/m);
   assert.deepEqual(contentsOf(folder), before);
   assert.deepEqual(readFileSync(join(folder, "latin1.html")), latin1);
 });
 
 ciTest("the package's command prints the demos, and writes no files", () => {
-  const folder = makeFolder();
+  const folder = folderOf({});
   for (const [name, ...words] of [["03-produce.txt", "produce-demo", "--truncate-tail"],
     ["07-idem.txt", "dedup-demo", "--resend"], ["recovery.txt", "recovery-demo"]]) {
     const { status, stdout } = kaenLog(folder, ...words);

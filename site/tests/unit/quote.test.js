@@ -99,6 +99,19 @@ test("a stale piece's place has strictly the most of its lines, and at least hal
   assert.deepEqual(found("offset 8\n…\noffset 7"), [["out-of-order", 3, null]]);
 });
 
+test("a line that is true elsewhere, or is meant as a gap or a command, is not just stale", () => {
+  const slipsOf = (block) => matchOf(block, OUTPUT).mismatches.map(({ slip }) => slip);
+  assert.deepEqual(slipsOf("== two ==\noffset 8\nคำตัดสิน"), ["moved"]);
+  assert.deepEqual(slipsOf("== two ==\noffset 7"), [null], "only its number is another's");
+  for (const gap of ["  ...", "... ", "[…]", "(...)", "...."]) {
+    assert.deepEqual(slipsOf(`== one ==\noffset 7\n${gap}`), ["gap"], gap);
+    assert.deepEqual(slipsOf(`x\n${gap}\ny`), ["gap"], gap);
+  }
+  for (const command of ["klog idem-demo", "% ./klog idem-demo", "$npx kaen-log idem-demo", "$"]) {
+    assert.deepEqual(slipsOf(`${command}\n== two ==\noffset 8`), ["command"], command);
+  }
+});
+
 test("a difference that cannot be seen is named", () => {
   for (const [line, cause] of [["offset 7 ", /trailing spaces/], ["offset\t7", /a tab/],
     ["offset\u00a07", /U\+00A0/], ["offset 7\u200b", /U\+200B/]]) {

@@ -9,13 +9,18 @@ import { compare } from "../compare.js";
 /** @typedef {{ start: number, end: number }} Range of the output's lines, without `end` */
 
 /**
+ * A gap or a command that is misspelt, or a line that is printed at another place.
+ * @typedef {"gap" | "command" | "moved"} Slip
+ */
+
+/**
  * A line of the quote that is not what was printed.
  * @typedef {object} Mismatch
- * @property {"changed" | "no-place" | "out-of-order"} kind the last two concern a whole piece, and
- *   name its first line
+ * @property {"changed" | "no-place" | "out-of-order"} kind the last two concern a whole piece
  * @property {number} line in the block, counted from 1
  * @property {string} quoted
  * @property {string | null} printed the line at that place, if the kind is "changed"
+ * @property {Slip | null} slip what the author has probably done, if the line is not simply stale
  * @property {Cause[]} causes why the two lines may look alike
  * @property {string[]} codePoints the first pair that differs, if there is such a cause
  */
@@ -25,6 +30,9 @@ import { compare } from "../compare.js";
  * @property {Mismatch[]} mismatches none if the quote is identical
  * @property {Range[]} ranges where the pieces are, or belong. A piece without a place has none
  */
+
+const LIKE_A_GAP = /^\s*[[(]?(…|\.{3,})[\])]?\s*$/;
+const LIKE_A_COMMAND = /^\s*[$%]\s*$|^[\s$%>./]*(klog|kaen-log|npx|go run) .*-demo\b/;
 
 /**
  * Looks for a quote's pieces in an output, in order and without overlap.
@@ -41,13 +49,12 @@ export function matchQuote(pieces, output) {
     const start = indexOf(lines, output, from) ?? placeOf(lines, output);
     if (start === null || start < from) {
       const isMisplaced = start !== null || indexOf(lines, output, 0) !== null;
-      match.mismatches.push({ kind: isMisplaced ? "out-of-order" : "no-place",
-        line: piece.start + 1, quoted: lines[0] ?? "", printed: null, causes: [], codePoints: [] });
+      match.mismatches.push(unplacedPiece(piece, isMisplaced ? "out-of-order" : "no-place"));
       continue;
     }
     from = start + lines.length;
     match.ranges.push({ start, end: from });
-    match.mismatches.push(...changedLines(piece, output.slice(start, from)));
+    match.mismatches.push(...changedLines(piece, output, start));
   }
   return match;
 }
@@ -78,19 +85,50 @@ function placeOf(lines, output) {
 }
 
 /**
+ * Names the line that is most likely to blame, or else the piece's first.
  * @param {Piece} piece
- * @param {string[]} printedLines at its place
+ * @param {Mismatch["kind"]} kind
+ * @returns {Mismatch}
+ */
+function unplacedPiece({ start, lines }, kind) {
+  const index = Math.max(0, lines.findIndex(misspellingOf));
+  const quoted = lines[index] ?? "";
+  return { kind, line: start + index + 1, quoted, printed: null, slip: misspellingOf(quoted),
+    causes: [], codePoints: [] };
+}
+
+/** @type {(line: string) => Slip | null} */
+function misspellingOf(line) {
+  if (LIKE_A_GAP.test(line)) return "gap";
+  return LIKE_A_COMMAND.test(line) ? "command" : null;
+}
+
+/**
+ * Reports whether a line is still true, but stands where another is printed. One missing line has
+ * that effect on all that follow it. Two lines that differ only in numbers are the same line.
+ * @type {(quoted: string, printed: string, output: string[]) => boolean}
+ */
+function hasMoved(quoted, printed, output) {
+  const words = (/** @type {string} */ line) => line.replace(/[\d\s]/g, "");
+  return quoted.trim() !== "" && output.includes(quoted) && words(quoted) !== words(printed);
+}
+
+/**
+ * @param {Piece} piece
+ * @param {string[]} output
+ * @param {number} place the index in the output of the piece's first line
  * @returns {Mismatch[]}
  */
-function changedLines({ start, lines }, printedLines) {
+function changedLines({ start, lines }, output, place) {
   const encode = (/** @type {string} */ line) => new TextEncoder().encode(`${line}\n`);
   return lines.flatMap((quoted, i) => {
-    const printed = printedLines[i] ?? "";
+    const printed = output[place + i] ?? "";
     const difference = compare(encode(quoted), encode(printed));
     if (!difference) return [];
     const { causes, codePoints } = difference;
     const needsCodePoints = causes.includes("normalization") || causes.includes("invisible");
-    return { kind: "changed", line: start + i + 1, quoted, printed, causes,
+    const slip = hasMoved(quoted, printed, output) ? "moved" : misspellingOf(quoted);
+    return { kind: "changed", line: start + i + 1, quoted, printed, slip, causes,
       codePoints: needsCodePoints ? codePoints : [] };
   });
 }

@@ -100,11 +100,12 @@ export function sectionsOf({ run, ranges }) {
 }
 
 /**
- * Explains a mismatch where its two lines do not: it has no printed line, or they look alike.
+ * Explains a mismatch where its two lines do not. It returns "" if they do.
  * @param {Translate} t
  * @param {Mismatch} mismatch
  */
-export function mismatchNote(t, { kind, causes, codePoints }) {
+export function mismatchNote(t, { kind, slip, causes, codePoints }) {
+  if (slip) return t(`quote.note.${slip}`);
   if (kind !== "changed") return t(`quote.note.${kind}`);
   const cause = causes.map((each) => t(`diff.${each}`)).join("; ");
   return codePoints.length > 0 ? `${cause} (${codePoints.join(" ≠ ")})` : cause;
