@@ -154,6 +154,7 @@ test("the limit shows from the start, and a change too many is kept", async ({ p
   const play = await openLesson({ page, site }, EXAMPLE.replace('changes="2"', 'changes="1"'));
   await expect(page.getByText(play.t("incident.limit", { max: 1 }))).toBeVisible();
   await expect(changeOf(play, "linger.ms")).toHaveAccessibleDescription(/fill a batch/);
+  await expectTime(play, "12:00:25"); // Replay moves down when the incident appears
   await changeOf(play, "Mailers").selectOption({ label: "2" });
   await replayWith(play, "linger.ms", "0");
   await expect(page.getByText(play.t("incident.limit.exceeded", { count: 2, max: 1, extra: 1 })))
