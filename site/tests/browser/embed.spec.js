@@ -104,7 +104,7 @@ test("changed attributes apply to the next run; an invalid one is reported, not 
       .toEqual(["produce", "click", "auto", 30_000, `${site.url}embed/`]);
     await run.click();
     await expect(alert).toHaveText(pattern("en", "run.unknown",
-      { name: "demo", value: "none", allowed: "dedup, produce, recovery" }));
+      { name: "demo", value: "none", allowed: "produce, dedup, recovery" }));
     await set({ demo: "recovery" });
     await run.click();
     await expect(alert).toHaveText(pattern("en", "run.unknown",

@@ -73,6 +73,9 @@ test("a page that opens before its engine waits, and runs", async ({ page, conte
   expect(existsSync(builder.out)).toBe(false);
 
   builder.allow("inspector");
+  await expectNotice(auditPage, "building"); // no page waits for the quotes' module
+
+  builder.allow("demos");
   await expectNotice(page, "finished");
   await demoOn(page, "en", "recovery").run.click();
   await expectIdentical("recovery");

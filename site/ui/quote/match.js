@@ -31,7 +31,7 @@ import { compare } from "../compare.js";
  * @property {Range[]} ranges where the pieces are, or belong. A piece without a place has none
  */
 
-const LIKE_A_GAP = /^\s*[[(]?(…|\.{3,})[\])]?\s*$/;
+const LIKE_A_GAP = /^\s*[[(]?(\u2026|\.{3,})[\])]?\s*$/;
 const LIKE_A_COMMAND = /^\s*[$%]\s*$|^[\s$%>./]*(klog|kaen-log|npx|go run) .*-demo\b/;
 
 /**
