@@ -33,7 +33,7 @@ export function mismatchView(t, mismatch) {
 function markDifference(line, other) {
   // A number is marked as a whole, and a combining mark stays with its letter.
   const split = (/** @type {string} */ text) =>
-    showInvisibles(text).match(/\d+|‹U\+\w+›|\P{M}\p{M}*|\p{M}+/gu) ?? [];
+    showInvisibles(text).match(/\d+|\u2039U\+\w+\u203a|\P{M}\p{M}*|\p{M}+/gu) ?? [];
   const [own, others] = [split(line), split(other)];
   const shorter = Math.min(own.length, others.length);
   let start = 0;
