@@ -25,6 +25,9 @@ func (b *bench) workshop() ([]row, error) {
 	return append(rows, inBrowser...), err
 }
 
+// verdictRounds is high because a verdict's peak memory depends on when the garbage collector runs.
+const verdictRounds = 40
+
 // nativeVerdicts gives this tree's solutions to the klog of each source.
 func (b *bench) nativeVerdicts() ([]row, error) {
 	binaries, err := b.buildKlog()
@@ -36,14 +39,15 @@ func (b *bench) nativeVerdicts() ([]row, error) {
 		return nil, err
 	}
 	levelOf := func(file string) string { return strings.TrimSuffix(filepath.Base(file), ".star") }
-	levels, err := sampleEach(b.ctx, 5, files, binaries, func(file, klog string) (cost, error) {
+	judge := func(file, klog string) (cost, error) {
 		cmd := b.command(b.dir, klog, "workshop", levelOf(file), file)
 		start := time.Now()
 		if err := cmd.Run(); err != nil {
 			return cost{}, fmt.Errorf("%s: %w", cmd, err)
 		}
 		return cost{ms: msSince(start), memory: peakMiB(cmd.ProcessState)}, nil
-	})
+	}
+	levels, err := sampleEach(b.ctx, verdictRounds, files, binaries, judge)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,8 @@ import { serve } from "../support/server.js";
 
 const ROUNDS = 3;
 const KEYS = 20;
+// The median time of one search's keys can be half as long again as the next one's.
+const TYPING_ROUNDS = 30;
 
 const site = await serve();
 
@@ -68,12 +70,20 @@ async function timeTyping({ editor, button, searching }) {
   return editor.evaluate(() => globalThis.keyTimes);
 }
 
+/** Returns the row for the keys of several searches, each in a new browser. */
+async function typing() {
+  const values = [];
+  for (let round = 0; round < TYPING_ROUNDS; round++) {
+    values.push(...await inLevel("points", timeTyping));
+  }
+  return { what: "from a key to its frame, during a search", unit: "ms", values };
+}
+
 console.log(JSON.stringify([
   await slowest("starting program", (_, start) => start),
   // The page has no recording of this one.
   await slowest("starting program with a comment added", (_, start) => `${start}#\n`, 0.6),
   await slowest("solution", solutionOf, 0.7),
-  { what: "from a key to its frame, during a search", unit: "ms",
-    values: await inLevel("points", timeTyping) },
+  await typing(),
 ]));
 await site.close();
