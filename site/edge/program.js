@@ -46,8 +46,11 @@ globalThis.Go = class extends Go {
   }
 };
 
-/** How long an instance may take. Nothing takes a second. */
-const PATIENCE_MS = 20_000;
+/**
+ * How long to wait for an instance that has gone idle without answering. This does not bound a run,
+ * because a timer cannot interrupt wasm: see `limits` in wrangler.jsonc.
+ */
+const STALL_TIMEOUT_MS = 20_000;
 
 /**
  * Has a new instance answer.
@@ -58,7 +61,8 @@ const PATIENCE_MS = 20_000;
  */
 export function run(request, klogBody, build) {
   return new Promise((resolve, reject) => {
-    const clock = setTimeout(() => reject(new Error("the wasm module timed out")), PATIENCE_MS);
+    const giveUp = () => reject(new Error("the wasm module timed out"));
+    const clock = setTimeout(giveUp, STALL_TIMEOUT_MS);
     // Of an answer that has begun the rest comes: an instance ends by giving its last byte.
     let hasBegun = false;
     const ended = () => {

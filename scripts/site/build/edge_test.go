@@ -46,23 +46,41 @@ func TestTheScriptOfTheEdgeKnowsTheDemosAndTheProgram(t *testing.T) {
 	}
 }
 
-func TestTheEdgesSettingsNameWhatIsBuilt(t *testing.T) {
-	tools := newTools(t)
-	text, err := os.ReadFile(filepath.Join(tools.Root, edgeSource, edgeSettings))
+// wranglerSettings is the part of wrangler.jsonc that the tests check.
+type wranglerSettings struct {
+	Main   string
+	Assets struct{ Directory, Binding string }
+	Limits struct {
+		CPUMs int `json:"cpu_ms"`
+	}
+}
+
+func readEdgeSettings(t *testing.T) wranglerSettings {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("../../..", edgeSource, edgeSettings))
 	if err != nil {
 		t.Fatal(err)
 	}
 	comments := regexp.MustCompile(`(?m)^\s*//.*$`)
-	var settings struct {
-		Main   string
-		Assets struct{ Directory, Binding string }
-	}
+	var settings wranglerSettings
 	if err := json.Unmarshal(comments.ReplaceAll(text, nil), &settings); err != nil {
 		t.Fatal(err)
 	}
+	return settings
+}
+
+func TestTheEdgesSettingsNameWhatIsBuilt(t *testing.T) {
+	settings := readEdgeSettings(t)
 	if settings.Main != "worker/worker.js" || settings.Assets.Directory != "site" ||
 		settings.Assets.Binding != "ASSETS" {
 		t.Errorf("%+v", settings)
+	}
+}
+
+func TestTheEdgeAsksForCloudflaresMaximumCPUTime(t *testing.T) {
+	const maxCPUMs = 300_000
+	if got := readEdgeSettings(t).Limits.CPUMs; got != maxCPUMs {
+		t.Errorf("limits.cpu_ms is %d: use %d, so that a slow script gets our 413", got, maxCPUMs)
 	}
 }
 
