@@ -52,6 +52,7 @@ var slowChecks = []step{
 	{"webkit", "smoke tests in WebKitGTK", (*session).webkitTests},
 	{"generators", "the examples for site generators", (*session).generatorTests},
 	{"edge", "the Cloudflare worker in workerd", (*session).edgeTests},
+	{"nginx", "the manual's configuration in nginx", (*session).nginxTests},
 	{"clients", "kcat and the Python and Node clients against klog serve", (*session).clientTests},
 	{"producers", "klog audit against what six clients send", (*session).producerTests},
 	{"programs", "the lessons' Python programs against klog serve", (*session).pythonPrograms},
