@@ -10,7 +10,9 @@ import { formatOf } from "./formats.js";
 import { unclosed, unknownTag } from "./markup.js";
 import { mdxErrors, mdxPitfalls, nestedParagraphs } from "./mdx.js";
 import { findLessons, lineAt } from "./page.js";
-import { jsxPitfalls, markdownPitfalls, mkDocsPitfalls, vuePitfalls } from "./pitfalls.js";
+import {
+  jsxPitfalls, markdownPitfalls, mkDocsPitfalls, pandocPitfalls, vuePitfalls,
+} from "./pitfalls.js";
 import { updateQuotes } from "./quote-update.js";
 import { checkQuotes } from "./quotes.js";
 import { Report } from "./report.js";
@@ -189,6 +191,11 @@ async function checkPage(context, file) {
     if (format.isMDX) {
       pitfalls.push(...mdxPitfalls(text, element));
       for (const { offset, message } of nestedParagraphs(text, element)) {
+        report.note(at(offset), message);
+      }
+    }
+    if (format.isPandoc && !element.isRaw) {
+      for (const { offset, message } of pandocPitfalls(text, element)) {
         report.note(at(offset), message);
       }
     }

@@ -73,7 +73,8 @@ export async function checkElement(context, page, element) {
   for (const { offset, message } of unsound) report.error(at(offset), message);
   if (unsound.length > 0) return;
   try {
-    await (isDemo ? checkDemo(context, element) : checkPlayground(context, page, element));
+    await (isDemo ? checkDemo(context, page, element)
+      : checkPlayground(context, page, element));
   } catch (error) {
     if (!isKlogError(error)) throw error;
     const { message, field = "" } = /** @type {Error & { field?: string }} */ (error);
@@ -138,9 +139,10 @@ export function whyUnknown(element) {
 /**
  * Runs a demo with its flags.
  * @param {Context} context
+ * @param {Page} page
  * @param {Node} element
  */
-async function checkDemo({ engine }, { props }) {
+async function checkDemo({ engine, report }, { file, text }, { props, places, start }) {
   const { demos } = __KLOG_CONTENT__;
   const refuse = (/** @type {string} */ name, /** @type {string[]} */ allowed) => klogError("usage",
     t("run.unknown", { name, value: props[name], allowed: allowed.join(", ") }), {}, name);
@@ -149,10 +151,15 @@ async function checkDemo({ engine }, { props }) {
   if (!demo) throw refuse("demo", Object.keys(demos));
   const sections = demo.sections.map(({ id }) => id);
   if (props.section && !sections.includes(props.section)) throw refuse("section", sections);
-  await callDemo(engine, name, Object.fromEntries(demo.flags.map(({ json, kind, golden }) => {
-    const text = props[attributeOf(json)] ?? golden;
-    return [json, kind === "bool" ? isOn(text) : text.trim()];
-  })));
+  const flags = demo.flags.map(({ json, kind, golden }) => {
+    const value = props[attributeOf(json)] ?? golden;
+    return [json, kind === "bool" ? isOn(value) : value.trim()];
+  });
+  const run = await callDemo(engine, name, Object.fromEntries(flags));
+  if (props.section && !run.sections.some(({ id }) => id === props.section)) {
+    report.note({ file, line: lineAt(text, places.section ?? start) },
+      `these flags leave out the section ${props.section}, so Run prints nothing`);
+  }
 }
 
 /**

@@ -12,6 +12,8 @@ export function formatOf(file) {
     isMarkdown: isPlain || is("mdx|qmd|rmd"),
     /** Markdown that passes a block of HTML on as it is */
     isCommonMark: isPlain && !hasAbove(file, "_quarto.yml"),
+    /** other Markdown may be built by Pandoc too, but nothing says so */
+    isPandoc: is("qmd|rmd") || isPlain && hasAbove(file, "_quarto.yml"),
     isMkDocs: isPlain && hasAbove(file, "mkdocs.yml", "mkdocs.yaml"),
     isVue: isVuePage(file),
     isMDX: is("mdx"),

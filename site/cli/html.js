@@ -109,9 +109,23 @@ export function readRaw(text, node) {
 export function parseElement(text, start, format = {}) {
   const root = openingTag(text, start, format);
   if (root.closedBy === "slash") return root;
-  if (!readChildren(text, root, format)) return { ...root, children: [] };
+  if (!readChildren(text, root, format)) return endedByQuarto(root) ?? { ...root, children: [] };
   root.closedBy = "tag";
   return root;
+}
+
+/**
+ * Quarto leaves an empty paragraph in the place of an end tag, and puts that tag after the lessons
+ * that follow. The element ends at the paragraph, as embed/markdown-repair.js has it.
+ * @param {Node} root with the content up to the next of its kind
+ * @returns {Node | null}
+ */
+function endedByQuarto(root) {
+  const at = root.children.findLastIndex((child) => typeof child !== "string" && child.tag === "p"
+    && child.end - child.start === "<p></p>".length);
+  const paragraph = /** @type {Node | undefined} */ (root.children[at]);
+  if (!paragraph) return null;
+  return { ...root, children: root.children.slice(0, at), end: paragraph.end, closedBy: "tag" };
 }
 
 /**

@@ -54,6 +54,20 @@ const isInList = (lines) =>
 const marginAt = (text, offset) => text.slice(text.lastIndexOf("\n", offset) + 1, offset);
 
 /**
+ * Pandoc reads what is between block tags as Markdown, where indentation makes a code block.
+ * @type {(text: string, element: Node) => Pitfall[]}
+ */
+export function pandocPitfalls(text, element) {
+  const depth = marginAt(text, element.start).length; // a list item's is no indentation
+  return descendants(element)
+    .filter(({ tag, start }) => /^(p|pre|div)$/.test(tag)
+      && /^( {4,}|\t+)$/.test(marginAt(text, start).slice(depth)))
+    .slice(0, 1)
+    .map(({ start }) => ({ offset: start, message: "Pandoc may take this line for a code block: " +
+      "indent it by fewer than four spaces, or put the lesson in a {=html} fence" }));
+}
+
+/**
  * Reports whether Python-Markdown reads an element's content as Markdown, as it does in an
  * admonition, a tab, a list item or a block quote. Only it has the first two.
  * @type {(page: Page, element: Node) => boolean}

@@ -11,7 +11,7 @@ import { emit, emitError } from "./events.js";
 import { Poster, alertFallbackView, fallbackView } from "./fallback.js";
 import { availableHeight, onShown } from "./host-page.js";
 import { updateClicker } from "./keys.js";
-import { reclaimContent } from "./markdown-repair.js";
+import { repairContent } from "./markdown-repair.js";
 import { Moves } from "./moves.js";
 import { Preloader } from "./preloader.js";
 import { getSession, setup } from "./session.js";
@@ -99,7 +99,7 @@ export class Component {
   /** Brings the component up to date with its attributes and its place in the page. */
   connect() {
     const { host, kind } = this;
-    reclaimContent(host);
+    repairContent(host);
     this.poster.read(host);
     this.label = kind.label(host);
     const lang = languageOf(host);

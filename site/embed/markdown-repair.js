@@ -1,20 +1,58 @@
-// Gives an element back the content that Markdown and the HTML parser pushed out of it. Markdown
-// may wrap the start tag in a paragraph, and the first block inside then closes them both.
+// Gives an element the content that its author wrote, where Markdown and the HTML parser have moved
+// its end. A start tag in a paragraph ends the element too early, because the first block inside
+// closes them both. An end tag in a paragraph is ignored, so the element takes in what follows it.
+
+import { isBrowserTooOld } from "../ui/browser-support.js";
+
+const OURS = "klog-playground, klog-demo";
+/** What is a lesson's for certain. */
+const PART = "[slot], [type='text/klog']";
 
 /** @type {WeakSet<HTMLElement>} */
 const repaired = new WeakSet();
+
+/** @param {HTMLElement} host */
+export function repairContent(host) {
+  if (repaired.has(host) || isBrowserTooOld()) return; // :has() would throw there
+  const page = host.ownerDocument;
+  if (page.readyState === "loading") { // the rest may not be parsed yet
+    page.addEventListener("DOMContentLoaded", () => repairContent(host), { once: true });
+    return;
+  }
+  reclaimContent(host);
+  releaseContent(host);
+}
+
+/**
+ * Moves out what follows the empty paragraph that is left of Pandoc's <p></klog-playground></p>.
+ * An element that has been closed has a line end after it, or more of its lesson.
+ * @param {HTMLElement} host
+ */
+function releaseContent(host) {
+  if (host.nextSibling instanceof Text || repaired.has(host)) return;
+  const children = [...host.children];
+  const other = children.findIndex((child) => child.matches(`${OURS}, :has(${OURS})`));
+  const own = other < 0 ? children : children.slice(0, other);
+  // Pandoc's own code blocks have a <code>.
+  const lastPart = own.findLastIndex((child) =>
+    child.matches(`${PART}, :has(${PART}), pre:not(:has(code))`));
+  const end = own.slice(lastPart + 1)
+    .find((child) => isBare(child, "p:empty") && followsSpace(child));
+  if (!end?.nextElementSibling) return;
+  repaired.add(host);
+  const nodes = [...host.childNodes];
+  host.after(...nodes.slice(nodes.indexOf(end) + 1));
+  end.remove();
+}
 
 /**
  * Moves back what follows an element's paragraph, as far as it must be the element's: up to the
  * last part of a lesson, or to the empty paragraph that Python-Markdown leaves of the end tag.
  * @param {HTMLElement} host
  */
-export function reclaimContent(host) {
-  const { parentElement: parent, ownerDocument: page } = host;
-  if (parent?.localName !== "p" || host.nextSibling || repaired.has(host)) return;
-  if (page.readyState === "loading") { // the rest may not be parsed yet
-    return page.addEventListener("DOMContentLoaded", () => reclaimContent(host), { once: true });
-  }
+function reclaimContent(host) {
+  const parent = host.parentElement;
+  if (parent?.localName !== "p" || host.nextSibling) return;
   const text = host.textContent ?? "";
   // Markdown follows its own </p> with a line break. Without one, a block closed the paragraph.
   const isCut = parent.nextSibling instanceof Element

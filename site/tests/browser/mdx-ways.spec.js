@@ -6,9 +6,9 @@ import { expect } from "@playwright/test";
 
 import { h } from "../../ui/dom.js";
 import { elementCode } from "../../ui/embed-this/code.js";
-import { readLesson, textOf } from "../../ui/source/lesson.js";
-import { markupOf } from "../../ui/source/markup.js";
+import { readLesson } from "../../ui/source/lesson.js";
 import { EXAMPLE as INCIDENT } from "../support/incident.js";
+import { essenceOf, markupsIn } from "../support/lesson-essence.js";
 import { ACCEPTED, REFUSED } from "../support/mdx-cases.js";
 import { playgroundOf } from "../support/playground.js";
 import { copied, installGenerators, markdown, tool } from "../support/ways.js";
@@ -25,20 +25,10 @@ async function renderMDX(page) {
   return server.renderToString(runtime.jsx(content, {}));
 }
 
-/** Returns a lesson without its formatting. */
-const essence = (markup) => JSON.parse(JSON.stringify(readLesson(markup), (key, value) => {
-  const words = (content) => content.map(textOf).join("").replace(/\s/g, "");
-  if (/^(label|note|question)$/.test(key)) return words(value);
-  if (value?.tag) return words([value]);
-  return typeof value === "string" ? value.replace(/^\s+/gm, "") : value;
-}));
-
 /** Returns the lessons that a browser finds in some HTML. */
 async function lessonsIn(page, html) {
   await page.setContent(html);
-  const all = await page.evaluate(`{ const markupOf = ${markupOf};
-    [...document.querySelectorAll("klog-playground")].map(markupOf); }`);
-  return all.map(essence);
+  return (await markupsIn(page)).map(essenceOf);
 }
 
 test.describe("MDX @generator", () => {
@@ -78,7 +68,7 @@ test.describe("MDX @generator", () => {
     const code = elementCode("klog-playground", { ...readLesson(markup), attributes: {} },
       { script: "" });
     for (const html of [code, await renderMDX(code), (await markdown()).render(code)]) {
-      expect(await lessonsIn(page, html)).toEqual([essence(markup)]);
+      expect(await lessonsIn(page, html)).toEqual([essenceOf(markup)]);
     }
   });
 

@@ -128,6 +128,26 @@ test("what works in a kind of file that was skipped gets only notes", () => {
   assert.equal(status, 0);
 });
 
+test("a section that its flags leave out, and a tag that Pandoc makes code, get notes", () => {
+  const nested = (indent) => tag({}, `\n  <div>\n${indent}<pre>send tea</pre>\n  </div>\n`);
+  const demo = (flags) => `<klog-demo demo="dedup" ${flags}></klog-demo>`;
+  const { status } = check({
+    "off.html": [demo('section="resend" resend="false"'), /note: .* leave out the section resend/],
+    "on.html": [demo('section="resend" seq="3..4"') + demo('resend="false"')],
+    "deep.qmd": [nested("    "), /:3: note: Pandoc may take this line for a code block/],
+    "tab.rmd": [nested("\t"), /:3: note: Pandoc may take/],
+    "shallow.qmd": [nested("  ")],
+    "fenced.qmd": [`\`\`\`{=html}\n${nested("    ")}\n\`\`\`\n`],
+    "other.md": [nested("    ")],
+  });
+  assert.equal(status, 0);
+  const swallowed = "\n<pre>send tea</pre>\n<p></p>\n<p>Text.</p>\n" +
+    tag({}, "\n<pre>snd rice</pre>\n<p></p>\n");
+  check({ "quarto.html": [tag({}, swallowed), /:6: .*snd/] });
+  check({ "built.html": [tag({}, '<pre><code>&lt;pre slot="setup">send tea</code></pre>'),
+    /took this lesson's tags for a code block/] });
+});
+
 test("check warns of \\n, Markdown and icons only where they go wrong", () => {
   const step = (words, props) => tag({ setup: "producer shop", ...props },
     `\n  <p slot="step" data-run="send a">${words}</p>\n`);

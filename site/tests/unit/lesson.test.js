@@ -21,6 +21,30 @@ test("an attribute wins over a child, and a child over the preset", () => {
     ["a\n", "", "mine\n", "x\ny\n", "resend wait"]);
 });
 
+test("a theme's copy buttons are no part of a lesson", () => {
+  const lesson = (add) => readLesson(element({},
+    add(h("pre", { slot: "setup" }, "\n  producer till\n  ")), add(h("pre", null, "send tea")),
+    h("div", { slot: "goal" }, add(h("pre", null, "expect log=tea # Not yet."))),
+    h("div", { slot: "hint" }, add(h("pre", null, "resend")))));
+  const copy = h("button", null, "Copy");
+  const inside = (...children) => (pre) => ({ ...pre, children: children.flatMap((child) =>
+    child === "" ? pre.children : child) });
+  for (const add of [
+    inside("", copy),
+    inside(h("div", { class: "buttons" }, h("button", null, "คัดลอก")), ""),
+    inside("", h("span", { role: "button" }, "Copied!")),
+    (pre) => [h("a", { class: "btn copy" }, "copy"), pre],
+    (pre) => [pre, h("div", { class: "toolbar" }, h("span", null, "Text"), copy)],
+  ]) assert.deepEqual(lesson(add), lesson((pre) => pre));
+});
+
+test("an author's own button and a block with a button's class stay", () => {
+  const { script, task } = readLesson(element({},
+    h("p", { slot: "task" }, "Press ", h("button", null, "Retry")),
+    h("pre", { class: "copy" }, h("code", { class: "copy" }, "send tea"))));
+  assert.deepEqual([script, task.map(textOf)], ["send tea\n", ["Press Retry"]]);
+});
+
 test("parts may be wrapped, and code in a hint is not the script", () => {
   const { script, hints } = readLesson(element({},
     h("details", null, h("div", { slot: "hint" }, h("pre", null, "resend")),

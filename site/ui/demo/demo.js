@@ -161,7 +161,9 @@ export class Demo {
     const difference = shown.difference ?? th.difference;
     /** @type {State} */
     const state = difference ? "differs" : thai.golden ? "same" : "own";
-    const words = t(`demo.${state === "same" && lang !== "th" ? "same-both" : state}`, {
+    const isLeftOut = state === "own" && section && !thai.sections.some(({ id }) => id === section);
+    const verdict = state === "same" && lang !== "th" ? "same-both" : state;
+    const words = t(isLeftOut ? "demo.no-section" : `demo.${verdict}`, {
       bytes: shown.bytes.length, thai: th.bytes.length, lines: shown.changed,
       position: difference && differenceText(t, difference) });
     return { ...thai, bytes: thai.bytes.slice(), state, words };
@@ -271,7 +273,7 @@ export class Demo {
     const text = this.isExact
       ? scroller(t("demo.exact"), h("pre", null, new TextDecoder().decode(output.bytes)))
       : sectionsView(t, output, context.lang);
-    return [output.difference && differenceView(t, output.difference),
+    return [output.difference && differenceView(t, output.difference), this.previewLabelView(),
       h("div", { part: "output", class: "output", role: "group", "aria-label": t("demo.output"),
         lang: tab, translate: "no", key: this.runs,
         tabindex: this.host.hasAttribute("data-scrolls") && 0 }, text)];
@@ -290,10 +292,23 @@ export class Demo {
         () => ({ attributes: { ...this.attributes(), preview: "true" } })));
   }
 
+  /** @private A preview is the golden output, whatever the flags are. */
+  previewLabelView() {
+    const flags = this.changedFlags().map(({ name, golden }) => `--${name}=${golden}`).join(" ");
+    return !this.outputs && flags !== ""
+      && h("p", { class: "note preview-label" }, this.t("demo.preview-of-others", { flags }));
+  }
+
+  /** @private Returns the flags whose values are not those of the golden output. */
+  changedFlags() {
+    const { options } = this.input();
+    return this.data.flags.filter(({ json, golden }) => `${options[json]}` !== golden);
+  }
+
   /** Returns the attributes that reproduce the reader's flags. */
   attributes() {
     const { demo, options } = this.input();
-    const changed = this.data.flags.filter(({ json, golden }) => `${options[json]}` !== golden);
+    const changed = this.changedFlags();
     return { demo, section: this.host.section ?? "",
       ...Object.fromEntries(changed.map(({ json }) => [attributeOf(json), `${options[json]}`])) };
   }

@@ -58,9 +58,11 @@ export class SavedScripts {
 
   /** @param {ScriptSession} session */
   #earlierView(session) {
-    const { t } = this.#parts;
+    const { t, context } = this.#parts;
     const earlier = this.#earlier;
-    return earlier !== null && h("p", { class: "row note" }, t("play.earlier"),
+    // An author's pages may differ only in their query, which is no part of a saved key.
+    const text = t(context.course ? "play.earlier" : "play.earlier-or-other");
+    return earlier !== null && h("p", { class: "row note" }, text,
       button(t("play.restore"), () => {
         this.#earlier = null;
         void session.edit(this.#withCurrentSetup(earlier));

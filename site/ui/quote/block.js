@@ -2,6 +2,7 @@
 // markup. The element and kaen-log check both read a page through this file.
 
 import { klogError } from "../../runtime/error.js";
+import { BUTTONS, matches } from "../source/theme-buttons.js";
 
 /** @import { Markup } from "../source/lesson.js" */
 /** @import { Translate } from "../types.js" */
@@ -14,28 +15,13 @@ const DECORATIONS = [
   "[style*=user-select:none]", "[aria-hidden*=true]",
   // Titles, and the name of the language.
   "figcaption", ".filename", ".code-title", ".lang",
-  // Buttons.
-  "button", "[role*=button]", "nav", ".buttons", ".copy", ".copy-button", ".toolbar",
+  ...BUTTONS,
   // What a browser does not show as text.
   "script", "style", "link", "template", "svg",
 ];
 
 /** The elements in which highlighters wrap one line. */
 const LINES = ["div", "li", "tr", ".line", ".token-line", ".code-line"];
-
-/**
- * Matches the selectors TAG, .CLASS and [ATTRIBUTE*=TEXT], where spaces in the attribute are
- * ignored. The check has no DOM, and so no Element.matches.
- * @param {Markup} element
- * @param {string} selector
- */
-function matches({ tag, props }, selector) {
-  if (selector.startsWith(".")) {
-    return (props.class ?? props.classname ?? "").split(/\s+/).includes(selector.slice(1));
-  }
-  const [, attribute, text = ""] = /^\[(.+)\*=(.+)\]$/.exec(selector) ?? [];
-  return attribute ? (props[attribute] ?? "").replace(/\s/g, "").includes(text) : tag === selector;
-}
 
 /** @type {(node: Markup | string) => boolean} */
 const isDecoration = (node) =>

@@ -1,6 +1,8 @@
 // Reads the lesson that an author wrote into a <klog-playground>. It needs no DOM, so that
 // `kaen-log check` reads a file exactly as a browser reads the page.
 
+import { withoutThemeButtons } from "./theme-buttons.js";
+
 /** @import { Preset } from "../types.js" */
 
 /**
@@ -43,7 +45,7 @@
  */
 export function readLesson(element, { preset, file } = {}) {
   const { props, children } = element;
-  const parts = partsOf(element);
+  const parts = partsOf(withoutThemeButtons(element));
   const slotted = (/** @type {string} */ name) => parts.filter((part) => part.props.slot === name);
   const text = (/** @type {Markup | undefined} */ part) => part && textOf(part);
   const lines = (/** @type {"setup" | "goal" | "solution"} */ name) =>

@@ -23,6 +23,8 @@ const DEFAULTS = {
   controls: "record send drop-ack retry crash restart play undo reset",
   views: "picture script bytes",
 };
+/** A script that is the text of a lesson's tags: Pandoc has made a code block of them. */
+const ESCAPED_PART = /^<[^]* slot="/;
 const GUIDED_DEFAULTS = { controls: "none", views: "picture" };
 
 /** @param {string} command */
@@ -106,6 +108,7 @@ export async function sourceOf(t, markup, file) {
   const [scriptFile, expectedFile] = await Promise.all([file("src"), file("expected")]);
   const lesson = readLesson(markup, { preset, file: scriptFile && decode(scriptFile) });
   const { setup, script, steps, expected } = lesson;
+  if (ESCAPED_PART.test(script)) throw klogError("usage", t("play.indented-tags"));
   const number = steps.findIndex(({ run }) => !run) + 1;
   if (number > 0) throw klogError("usage", t("play.bad-step", { number }), {}, "data-run");
   const unsound = steps.findIndex(hasUnsoundGuess) + 1;

@@ -1,0 +1,48 @@
+// Recognises the copy buttons that a site's theme adds to code blocks. It needs no DOM.
+
+/** @import { Markup } from "./lesson.js" */
+
+export const BUTTONS = [
+  "button", "[role*=button]", "nav", ".buttons", ".copy", ".copy-button", ".toolbar",
+];
+
+/**
+ * Matches the selectors TAG, .CLASS and [ATTRIBUTE*=TEXT], where spaces in the attribute are
+ * ignored. The check has no DOM, and so no Element.matches.
+ * @param {Markup} element
+ * @param {string} selector
+ */
+export function matches({ tag, props }, selector) {
+  if (selector.startsWith(".")) {
+    return (props.class ?? props.classname ?? "").split(/\s+/).includes(selector.slice(1));
+  }
+  const [, attribute, text = ""] = /^\[(.+)\*=(.+)\]$/.exec(selector) ?? [];
+  return attribute ? (props[attribute] ?? "").replace(/\s/g, "").includes(text) : tag === selector;
+}
+
+/** @type {(node: Markup | string) => boolean} */
+const hasContent = (node) => typeof node !== "string"
+  && (["pre", "code"].includes(node.tag) || "slot" in node.props || node.children.some(hasContent));
+
+/**
+ * A theme may also mark a block itself with a class such as "copy".
+ * @type {(node: Markup | string) => boolean}
+ */
+const isButton = (node) => typeof node !== "string" && !hasContent(node)
+  && BUTTONS.some((selector) => matches(node, selector));
+
+/**
+ * Returns a copy of a lesson without the buttons in and beside its <pre> elements. A button
+ * anywhere else is the author's.
+ * @param {Markup} element
+ * @returns {Markup}
+ */
+export function withoutThemeButtons(element, isInBlock = false) {
+  const isBlock = isInBlock || element.tag === "pre";
+  const hasBlock = element.children
+    .some((child) => typeof child !== "string" && child.tag === "pre");
+  const children = element.children
+    .filter((child) => !((isBlock || hasBlock) && isButton(child)))
+    .map((child) => typeof child === "string" ? child : withoutThemeButtons(child, isBlock));
+  return { ...element, children };
+}
