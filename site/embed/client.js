@@ -8,6 +8,8 @@ import { compilePacked } from "../runtime/unpack.js";
 /** @import { InlineOptions } from "../runtime/inline-engine.js" */
 
 export const client = {
+  /** An element's entry script lacks those for the engine's errors. */
+  messages: __KLOG_MESSAGES__,
   /**
    * @param {Omit<InlineOptions, "hostModule">} options
    * @param {(() => Promise<string>) | null} loadPacked null to fetch the wasm module

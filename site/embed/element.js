@@ -5,6 +5,9 @@ import { DEFAULT_DEMO, findDemo } from "../runtime/demos.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { refetch, reloading } from "../ui/reload.js";
 import { isIncident } from "../ui/slots.js";
+import { textOf } from "../ui/source/lesson.js";
+import { markupOf } from "../ui/source/markup.js";
+import { withoutThemeButtons } from "../ui/source/theme-buttons.js";
 import { headingBefore, incidentName } from "./accessible-name.js";
 import { Component } from "./component.js";
 import { restoreScenario } from "./host-page.js";
@@ -137,7 +140,8 @@ export const KlogPlaygroundElement = elementClass({
   createView: (views, context, call) =>
     isIncident(context.host) ? views.incident(context, call) : views.playground(context, call),
   label: (host) => isIncident(host) ? incidentName(host) : headingBefore(host) || "Playground",
-  identity: (host) => [host.textContent, SOURCE.map((name) => host[name]),
+  identity: (host) => [textOf(withoutThemeButtons(markupOf(host))),
+    SOURCE.map((name) => host[name]),
     PART_ATTRIBUTES.map((name) =>
       [...host.querySelectorAll(`[${name}]`)].map((part) => part.getAttribute(name)))],
   input: (host) => ({ script: host.script ?? "" }),
@@ -177,7 +181,9 @@ export function start(location, options) {
   }
   Object.assign(setup, options);
   // The entry script has no hash in its name, so a reload alone would take it from the HTTP cache.
-  if (!setup.loadViews) reloading.prepare = () => refetch(location);
+  if (!setup.loadViews) {
+    Object.assign(reloading, { entryScript: location, prepare: () => refetch(location) });
+  }
   define();
   if (globalThis.customElements && !customElements.get("klog-playground")) {
     customElements.define("klog-playground", KlogPlaygroundElement);

@@ -1325,7 +1325,7 @@ export interface CallOptions {
 export type ErrorCode =
   | "invalid-option" | "usage" | "failed" | "panic"
   | "http" | "network" | "html" | "empty" | "cut-short" | "not-wasm"
-  | "integrity" | "stalled" | "policy" | "no-wasm"
+  | "integrity" | "stalled" | "policy" | "no-wasm" | "old-browser"
   | "worker-forbidden" | "worker-failed" | "worker-died"
   | "ended" | "timeout" | "stopped" | "budget";
 
@@ -1365,6 +1365,8 @@ export interface ErrorDetail {
   opaque?: boolean;
   /** True if the reader is offline, and left the file out of the saved course. */
   unsaved?: boolean;
+  /** True if the server sent a Git LFS pointer in place of the file. */
+  lfs?: boolean;
 }
 
 /** Options of `loadKlog`. */

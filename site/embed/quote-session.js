@@ -1,5 +1,6 @@
 // What the quotes of a page share: their script, and an engine that runs the demos.
 
+import { checkBrowser } from "../ui/browser-support.js";
 import { once } from "./once.js";
 import { setup } from "./session.js";
 
@@ -23,8 +24,12 @@ export class QuoteSession {
     const { quote, quoteIntegrity } = setup.files;
     /** has the views and the whole engine, which Watch needs */
     this.whole = session;
+    const load = setup.loadQuote ?? session.script(quote, quoteIntegrity);
     /** @type {() => Promise<QuoteScript>} */
-    this.loadScript = once(setup.loadQuote ?? session.script(quote, quoteIntegrity));
+    this.loadScript = once(async () => {
+      checkBrowser();
+      return load();
+    });
     /** @private @type {Engine | null} of the small module */
     this.demos = null;
     /** @private @type {Set<User>} the quotes among the page's elements */

@@ -2,6 +2,8 @@
 
 import { STALL_MS } from "../runtime/stall-timeout.js";
 import { serverOrigin } from "../runtime/trusted-types.js";
+import { checkBrowser } from "../ui/browser-support.js";
+import { addMessages } from "../ui/i18n.js";
 import { once, retryURL } from "./once.js";
 import { loadScript } from "./script-loader.js";
 
@@ -82,6 +84,7 @@ export class Session {
      * @param {(() => Promise<string>) | null} loadBundled
      */
     this.createEngine = (client, module, loadBundled) => {
+      addMessages(client.messages);
       const loadPacked = isBundled ? loadBundled : module.packed && (isOpaque || !module.wasm)
         ? this.script(module.packed, module.packedIntegrity) : null;
       return client.createEngine({ files: module, base, stallMs, workerURL: workerURL
@@ -96,8 +99,10 @@ export class Session {
     /** @type {Engine | null} started by its first call */
     this.engine = null;
     /** @type {(needsCluster?: boolean) => Promise<any>} resolves to Views */
-    this.load = async (needsCluster) =>
-      loaded = await (needsCluster ? loadCluster() : loaded ?? loadViews());
+    this.load = async (needsCluster) => {
+      checkBrowser();
+      return loaded = await (needsCluster ? loadCluster() : loaded ?? loadViews());
+    };
     const loadClient = setup.loadClient ?? this.load;
     /** @type {() => Promise<Engine>} */
     this.loadEngine = once(async () =>

@@ -3,11 +3,13 @@
 
 /** Enough trailing output to explain a crash. */
 const MAX_OUTPUT_LENGTH = 4096;
+/** The line with which Go begins the report of a crash. */
+export const FATAL_LINE = /^((?:panic|fatal error): .*)\n/m;
 
 /**
  * @typedef {object} GoGlobal
  * @property {Record<string, unknown>} globals pass this to makeGo
- * @property {() => string} output the most recent stdout and stderr
+ * @property {() => string} output the most recent stdout and stderr, up to a crash's first line
  * @property {() => void} stop cancels all of Go's timers
  */
 
@@ -38,7 +40,8 @@ function createConsole() {
   let output = "";
   /** @param {string} text */
   const append = (text) => {
-    output = (output + text).slice(-MAX_OUTPUT_LENGTH);
+    // The stack traces would push out the line that names the cause.
+    if (!FATAL_LINE.test(output)) output = output.slice(-MAX_OUTPUT_LENGTH) + text;
   };
   /** @param {unknown[]} args */
   const log = (...args) => append(`${args.join(" ")}\n`);

@@ -1,7 +1,7 @@
 // Runs the wasm module: starts it, calls its exports, and restarts it on the next call if it exits.
 
 import { klogError } from "./error.js";
-import { createGoGlobal } from "./go-global.js";
+import { FATAL_LINE, createGoGlobal } from "./go-global.js";
 
 /** @import { Exports, LessonMethod, MakeGo, Method, Monitor, RawAnswer } from "./internal.js" */
 
@@ -146,7 +146,7 @@ function limitMemory({ gojs = {} }, getInstance, maxBytes, end) {
  */
 function exitError(error, output) {
   if (error instanceof Error && error.name === "KlogError") return error;
-  const fatalLine = output.match(/^(?:panic|fatal error): .*$/m)?.[0];
+  const fatalLine = FATAL_LINE.exec(output)?.[1];
   const reason = fatalLine ?? (error === null ? "unexpected exit" : String(error));
   const code = fatalLine?.startsWith("panic") ? "panic" : "ended";
   return klogError(code, `the wasm module terminated: ${reason}`);

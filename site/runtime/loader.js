@@ -16,6 +16,8 @@ import { Unpacker } from "./unpack.js";
 const MAGIC = [0x00, 0x61, 0x73, 0x6d];
 /** Enough bytes to recognize HTML after leading whitespace or the start of a comment. */
 const HEAD_BYTES = 64;
+/** How the text begins that Git LFS leaves in a file's place. */
+const LFS_POINTER = "version https://git-lfs";
 /** With this header, `make serve` says that it is still compiling the module. */
 const BUILDING_HEADER = "kaen-log-building";
 const BUILDING_RETRY_MS = 500;
@@ -259,7 +261,10 @@ function sniffType(head, url) {
   if (isLzma(head)) return "lzma";
   if (head[0] === 0x1f && head[1] === 0x8b) return "gzip";
   if (head.subarray(0, MAGIC.length).every((byte, i) => byte === MAGIC[i])) return "wasm";
-  throw HTML.test(new TextDecoder().decode(head)) ? htmlError(url)
+  const text = new TextDecoder().decode(head);
+  if (HTML.test(text)) throw htmlError(url);
+  throw text.startsWith(LFS_POINTER)
+    ? klogError("not-wasm", `${url} is a Git LFS pointer`, { url, lfs: true })
     : klogError("not-wasm", `${url} is not a wasm module`, { url });
 }
 

@@ -4,7 +4,7 @@
 import { isKlogError, klogError } from "../runtime/error.js";
 import { rejectOnAbort } from "../runtime/signals.js";
 import { errorText } from "./error-text.js";
-import { withReload } from "./reload.js";
+import { withCure } from "./reload.js";
 
 /** @import { Progress } from "../embed/klog.mjs" */
 /** @import { Child } from "./dom.js" */
@@ -97,7 +97,11 @@ export class Controller {
   /** @param {unknown} error */
   fail(error) {
     const { t, onError } = this.hooks;
-    this.set("failed", t("run.failed"), withReload(t, error, errorText(t, error)));
+    const text = errorText(t, error);
+    this.set("failed", t("run.failed"), text);
+    void withCure(t, error, text).then((alert) => {
+      if (this.alert === text && alert !== text) this.set(this.state, this.status, alert);
+    });
     const status = onError?.(error);
     if (status) this.set("failed", status);
     if (!isKlogError(error)) reportError(error); // a bug, which belongs in the console

@@ -1,7 +1,7 @@
 // Explains the engine's errors to the reader.
 
 import { mainReason, serializeError } from "../runtime/error.js";
-import { withReload } from "./reload.js";
+import { fileOf, withReload } from "./reload.js";
 
 /** @import { SerializedError } from "../runtime/internal.js" */
 /** @import { Translate } from "./types.js" */
@@ -10,18 +10,21 @@ import { withReload } from "./reload.js";
 const ENGINE = /\.wasm$|^klog-(demos-)?packed\./;
 /** The statuses with which a filter, a proxy or a server's rule refuses a request. */
 const REFUSED = [401, 403, 406, 407, 451];
-
-/** @param {string} url */
-const fileOf = (url) => url.replace(/[?#].*$/, "").replace(/^.*\//, "");
+/** How browsers and Go say that memory was refused, and the errors that quote them. */
+const NO_MEMORY = /out of memory|allocation failed/i;
+const MAY_LACK_MEMORY = ["ended", "not-wasm", "failed"];
 
 /**
  * Returns the most specific message key for an error.
  * @param {SerializedError} error
  */
-function messageKey({ code, detail: { status = 0, missing, opaque, unsaved, type, url = "" } }) {
+function messageKey({ code, message, detail }) {
+  const { status = 0, missing, opaque, unsaved, type, lfs, url = "" } = detail;
   const isFile = url.startsWith("file:");
   const isEngine = ENGINE.test(fileOf(url));
   if (unsaved) return "unsaved";
+  if (lfs) return "lfs";
+  if (MAY_LACK_MEMORY.includes(code) && NO_MEMORY.test(message)) return "memory";
   if (code === "network" && isFile) return "disk";
   if (code === "network" && opaque) return "sandbox";
   if (code === "http" && status === 404) return "missing";

@@ -23,6 +23,16 @@ export const translator = (lang) => (key, values = {}) =>
   });
 
 /**
+ * Adds the messages that another script has brought.
+ * @param {typeof __KLOG_MESSAGES__} messages
+ */
+export function addMessages(messages) {
+  for (const lang of /** @type {Lang[]} */ (Object.keys(messages))) {
+    Object.assign(__KLOG_MESSAGES__[lang], messages[lang]);
+  }
+}
+
+/**
  * Shortens the reader's input for quoting in a message.
  * @param {string} text
  */

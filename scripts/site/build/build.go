@@ -146,6 +146,7 @@ func (b *builder) stages(ctx context.Context) []stage {
 		{run: inMemory(b.compress), announcement: "compressing the engine"},
 		{run: inMemory(b.moduleAssets)},
 		{run: b.copies},
+		{run: b.protectFromGit},
 		{run: b.terms},
 		{run: inMemory(b.packageFiles)},
 		{run: b.source},

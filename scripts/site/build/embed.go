@@ -3,6 +3,7 @@ package build
 import (
 	"crypto/sha512"
 	"encoding/base64"
+	"slices"
 
 	"kaenlog/scripts/site/archive"
 	"kaenlog/scripts/site/output"
@@ -24,6 +25,16 @@ const (
 	quoteModule       = "klog-quote.mjs"
 	packedDemosModule = "klog-demos-packed.mjs"
 )
+
+// entryMessages are the prefixes of the messages that an element needs before it has an engine: its
+// buttons, and the errors of loading a script or a lesson. The engine's client brings the others.
+var entryMessages = []string{"run.", "quote.hint", "error.old-browser", "error.usage", "error.failed",
+	"error.missing", "error.http", "error.html", "error.network", "error.disk", "error.sandbox",
+	"error.empty", "error.not-wasm", "error.integrity", "error.stalled", "error.policy",
+	"error.set-base", "error.try-reload"}
+
+// frameMessages are those that embed.html adds.
+var frameMessages = []string{"progress.save", "progress.load", "progress.file.error."}
 
 // embedFiles is what the element's scripts know of the files beside them: the define
 // __KLOG_FILES__. A text that is "" stands for a file that is not to be fetched, or not to be
@@ -70,12 +81,12 @@ func (b *builder) embed(worker []byte, client page.Client) {
 		Cluster:     b.addEmbedHashed("klog-cluster", ".js", cluster),
 		Quote:       b.addEmbedHashed("klog-quote", ".js", quote),
 
-		ViewsIntegrity: integrityOf(views), QuoteIntegrity: integrityOf(quote),
-		ClusterIntegrity: integrityOf(cluster), ClusterPresets: client.ClusterPresets(),
+		ViewsIntegrity:   integrityWithAnyLineEnds(views),
+		QuoteIntegrity:   integrityWithAnyLineEnds(quote),
+		ClusterIntegrity: integrityWithAnyLineEnds(cluster),
+		ClusterPresets:   client.ClusterPresets(),
 	}
-	// An element needs only these messages before its view has loaded.
-	entry := defines{"__KLOG_FILES__": files,
-		"__KLOG_MESSAGES__": client.MessagesWith("run.", "error.", "quote.hint")}
+	entry := defines{"__KLOG_FILES__": files, "__KLOG_MESSAGES__": client.MessagesWith(entryMessages...)}
 	engine := defines{"__KLOG_ASSETS__": b.engineAssets(files.Wasm, files.Worker)}
 	script := b.classic("embed/demo-classic.js", entry)
 	lazy := []string{"./" + viewsModule, "./" + clusterModule, "./" + packedModule,
@@ -94,8 +105,10 @@ func (b *builder) embed(worker []byte, client page.Client) {
 	b.addEmbed(quoteModule, b.esm("embed/"+quoteModule, ofQuote))
 	b.addEmbed(packedModule, b.esm("embed/"+packedModule, b.lessonWasm.asDefine()))
 	b.addEmbed(packedDemosModule, b.esm("embed/"+packedDemosModule, b.demosWasm.asDefine()))
+	ofFrame := defines{"__KLOG_FILES__": files,
+		"__KLOG_MESSAGES__": client.MessagesWith(slices.Concat(entryMessages, frameMessages)...)}
 	b.assets.EmbedPage = embedDir +
-		b.addEmbedHashed("page", ".js", b.classic("embed/embed-page.js", entry))
+		b.addEmbedHashed("page", ".js", b.classic("embed/embed-page.js", ofFrame))
 	b.assets.Data["embed-integrity"] = integrityOf(script)
 }
 
@@ -110,7 +123,7 @@ func (b *builder) addEmbedModule(name string, module wasmModule) moduleFiles {
 		WasmSize:        int64(len(module.packed)),
 		WasmSHA256:      output.SHA256(module.packed),
 		Packed:          b.addEmbedHashed(name+"-packed", ".js", script),
-		PackedIntegrity: integrityOf(script),
+		PackedIntegrity: integrityWithAnyLineEnds(script),
 	}
 }
 

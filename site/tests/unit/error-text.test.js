@@ -25,6 +25,8 @@ const rows = [
   ["network", { url, opaque: true }, "sandbox"],
   ["network", { url: "file:///course/klog.wasm", opaque: true }, "disk"],
   ["integrity", { url }, "integrity"],
+  ["not-wasm", { url, lfs: true }, "lfs"],
+  ["old-browser", {}, "old-browser"],
   ["stalled", { url, limitMs: 1500 }, "stalled", { seconds: 1.5 }],
   ["timeout", { limitMs: 30_000 }, "timeout", { seconds: 30 }],
   ["policy", { url, directive, missing: "'self'" }, "policy"],
@@ -48,6 +50,27 @@ for (const [code, detail, key, values] of rows) {
 }
 
 const t = translator("en");
+
+test("refused memory is a sentence, however the browser or Go has put it", () => {
+  for (const [code, message] of [
+    ["ended", "RangeError: WebAssembly.instantiate(): Out of memory: Cannot allocate Wasm memory"],
+    ["ended", "the wasm module terminated: fatal error: out of memory"],
+    ["ended", "RangeError: Out of memory"],
+    ["not-wasm", `${url} does not compile: Array buffer allocation failed`],
+  ]) {
+    assert.equal(errorText(t, klogError(code, message, { url })), text("en", "error.memory"));
+  }
+  assert.equal(errorText(t, klogError("usage", "unknown demo out of memory")),
+    "unknown demo out of memory.");
+});
+
+test("each language names the likely causes that a host has", () => {
+  for (const lang of ["th", "en"]) {
+    const explain = (code) => errorText(translator(lang), klogError(code, "", { url }));
+    assert.match(explain("network"), /CORS.*Access-Control-Allow-Origin/);
+    assert.match(explain("integrity"), /minif.*Git.*line end/);
+  }
+});
 
 test("any other thrown value is quoted", () => {
   for (const [thrown, message] of [[new TypeError("x"), "TypeError: x"], [null, "null"]]) {

@@ -104,6 +104,12 @@ test("what is no program at all says what it is, not that it differs", async () 
   status = 200;
 });
 
+test("a Git LFS pointer is known as one", async () => {
+  const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:${sha256}\nsize 110\n`;
+  await assert.rejects(load(Buffer.from(pointer)),
+    { code: "not-wasm", detail: { url, lfs: true } });
+});
+
 test("where scripts have no sums the browser compares, and what it refuses is told", async () => {
   Object.defineProperty(crypto, "subtle", { value: undefined, configurable: true });
   try {

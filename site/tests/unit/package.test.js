@@ -15,8 +15,8 @@ import { ciTest } from "../support/tier.js";
 
 /** What is in it, without the hashes in the names: everybody who installs it downloads that. */
 const FILES = [
-  "LICENSE", "README.md", "custom-elements.json", "element.d.mts", "integrity.json", "klog-cli.mjs",
-  "klog-cluster.js", "klog-cluster.mjs",
+  ".gitattributes", "LICENSE", "README.md", "custom-elements.json", "element.d.mts",
+  "integrity.json", "klog-cli.mjs", "klog-cluster.js", "klog-cluster.mjs",
   "klog-demo.all.js", "klog-demo.bundler.mjs", "klog-demo.js", "klog-demo.mjs",
   "klog-demos-packed.js", "klog-demos-packed.mjs", "klog-demos.lzma.wasm", "klog-packed.js",
   "klog-packed.mjs", "klog-quote.js", "klog-quote.mjs", "klog-views.js", "klog-views.mjs",

@@ -92,6 +92,19 @@ test("a panic that nobody recovered is told by what the program wrote", async ()
   await rejects(runtime.call("demo", []), "panic", /panic: the window shrank$/);
 });
 
+test("a crash is told by its first line, however long its stack traces are", async () => {
+  const { runtime } = play(({ own, crash }) => ({
+    demo: () => {
+      const write = (text) => own.fs.writeSync(2, new TextEncoder().encode(text));
+      for (const text of ["fatal error: ", "out of memory", "\n"]) write(text);
+      for (let i = 0; i < 1000; i++) write(`goroutine ${i} [waiting]:\n`);
+      crash(new TypeError("Cannot read properties of undefined (reading 'exports')"));
+      return new Promise(() => {});
+    },
+  }));
+  await rejects(runtime.call("demo", []), "ended", /fatal error: out of memory$/);
+});
+
 test("a program that exits between two calls is started anew", async () => {
   /** @type {() => void} */
   let leave = () => {};
