@@ -27,7 +27,8 @@ const TYPES = /** @type {Record<string, string>} */ ({
 
 /**
  * Gives the file as it is to be kept: the very bytes of the build, under the policy that the
- * host sends it with. One that is something else is asked for once more, past every cache.
+ * host sends it with. A page is kept as the host has rewritten it, if it has its stamp. A file that
+ * is something else is asked for once more, past every cache.
  *
  * Errors: NotSaved; the signal's reason.
  * @param {File} file
@@ -35,14 +36,16 @@ const TYPES = /** @type {Record<string, string>} */ ({
  * @param {AbortSignal} signal
  * @param {(loaded: number) => void} onProgress bytes of this file so far
  */
-export async function fetched([path, size, sha256], url, signal, onProgress) {
+export async function fetched([path, size, sha256, , stamp], url, signal, onProgress) {
   // A name with a hash stands for its bytes: what the browser has of it will do.
   const first = path.startsWith("assets/") ? "default" : "no-cache";
   /** @type {Uint8Array<ArrayBuffer>} */
   let bytes = new Uint8Array();
   for (const cache of /** @type {const} */ ([first, "reload"])) {
     const { body, headers, status, ok } = await read(path, size, url, cache, signal, onProgress);
-    if (ok && await digest(body) === sha256) return kept(path, body, headers);
+    const isOurs = await digest(body) === sha256
+      || stamp !== undefined && new TextDecoder().decode(body).includes(stamp);
+    if (ok && isOurs) return kept(path, body, headers);
     if (!ok && cache === "reload") throw new NotSaved({ code: "http", path, status });
     bytes = body;
   }
@@ -120,9 +123,10 @@ async function read(path, size, url, cache, signal, onProgress) {
  */
 function mistaken(path, size, bytes) {
   if (bytes.length === 0) return { code: "empty", path };
+  if (path.endsWith(".html")) return { code: "other-page", path };
   const head = new TextDecoder().decode(bytes.subarray(0, 64));
-  if (/^\s*</.test(head) && !/\.(html|svg|xml)$/.test(path)) return { code: "html", path };
-  if (bytes.length < size) {
+  if (/^\s*</.test(head) && !/\.(svg|xml)$/.test(path)) return { code: "html", path };
+  if (path.endsWith(".wasm") && bytes.length < size) { // a shorter text may be minified
     return { code: "cut-short", path, loaded: bytes.length, total: size };
   }
   return { code: "changed", path };

@@ -12,8 +12,11 @@ export interface Course {
 /** What is saved only for a reader who asks: a language, the manual, or one page's module. */
 export type Part = "th" | "en" | "manual" | "inspector" | "http";
 
-/** The path is below the site's root, and the SHA-256 is hexadecimal. */
-export type File = [path: string, size: number, sha256: string, part?: Part];
+/**
+ * The path is below the site's root, and the SHA-256 is hexadecimal. Only a page has a stamp: a
+ * word at its end that no other page has, in this build or another.
+ */
+export type File = [path: string, size: number, sha256: string, part?: Part | "", stamp?: string];
 
 declare global {
   const __COURSE__: Course;
@@ -60,7 +63,7 @@ export interface Scope {
 
 /** Why a course is not saved. */
 export type Fault =
-  | { code: "network" | "html" | "changed" | "empty" | "stalled"; path: string }
+  | { code: "network" | "html" | "changed" | "other-page" | "empty" | "stalled"; path: string }
   | { code: "http"; path: string; status: number }
   | { code: "cut-short"; path: string; loaded: number; total: number }
   | { code: "quota" | "stopped" | "other"; message: string };

@@ -7,7 +7,8 @@
 //  2. All or nothing. The first line of sw.js lists every file of its build with size and SHA-256.
 //     The install event fetches all but those of parts that the reader has not asked for
 //     (parts.js), compares each with the list, and fails as a whole: the cache goes, the page is
-//     told why. What an older cache has of the same bytes is copied.
+//     told why. Hosts rewrite HTML, so a page also passes if it has the stamp that the list gives.
+//     What an older cache has of the same bytes is copied.
 //  3. One page, one build. A build has a cache of its own, named by the site's path and the
 //     build. A page is answered from the cache of the build that it came from, and never in part
 //     from the network, as long as the cache has the file. Pages that came from the network (those
@@ -16,7 +17,7 @@
 //  4. The next build waits. The browser looks for another sw.js whenever a page opens, past its
 //     HTTP cache. A new one fills its own cache while pages go on with the old one, and waits until
 //     a reader says "take" or no page of the site is open any more. What a host sends in place of
-//     sw.js (404, HTML) is no worker: the old one stays.
+//     sw.js (404, HTML) is no worker: the old one stays, and pages offer to remove it.
 //  5. All pages move together. On "take" the new worker takes over and tells every page, which
 //     loads itself anew; one with a run under way does so later. Until then it is still a page of
 //     the old build: takeOver notes its client id, and its requests go to the old cache, which is

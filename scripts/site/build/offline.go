@@ -27,7 +27,7 @@ const (
 type course struct {
 	Build string  `json:"build"`
 	Bytes int64   `json:"bytes"`
-	Files [][]any `json:"files"` // path, size, SHA-256, and the part if it has one
+	Files [][]any `json:"files"` // path, size, SHA-256, and a part and a stamp if it has them
 }
 
 // isSaved tells whether a file of dist belongs to the course that a reader can save: all that
@@ -103,13 +103,19 @@ func megabytes(n int64) string { return fmt.Sprintf("%.1f", float64(n)/1e6) }
 // a line that lists them. Whatever changes in the course or in the code changes its bytes, by
 // which browsers know a new build.
 func addServiceWorker(o output.Files, code []byte) error {
+	stamps, err := stampPages(o)
+	if err != nil {
+		return err
+	}
 	var list course
 	for _, name := range o.Names() {
 		if !isSaved(name) {
 			continue
 		}
 		file := []any{name, len(o[name]), output.SHA256(o[name])}
-		if part := partOf(name); part != "" {
+		if part := partOf(name); stamps[name] != "" {
+			file = append(file, part, stamps[name])
+		} else if part != "" {
 			file = append(file, part)
 		}
 		list.Files, list.Bytes = append(list.Files, file), list.Bytes+int64(len(o[name]))

@@ -9,6 +9,7 @@ import { fetchFile } from "../../runtime/fetch-file.js";
 
 /** A worker that takes longer to reply is not ours. */
 const REPLY_TIMEOUT_MS = 5000;
+const GONE = [404, 410];
 
 /**
  * Registers the worker.
@@ -45,12 +46,18 @@ async function diagnose(url, error) {
 }
 
 /**
- * Reports whether the host serves the real worker as sw.js, rather than sw-off.js.
+ * Reports whether the host has something else as sw.js, or nothing: sw-off.js, or another site's
+ * files. A host that is down or asks for a login may still have the course.
  * @param {string} scope
  */
-export async function isSavingEnabled(scope) {
-  const response = await fetch(new URL("sw.js", scope), { cache: "no-cache" }).catch(() => null);
-  return !response || (await response.text().catch(() => "")).startsWith("const __COURSE__");
+export async function isWithdrawn(scope) {
+  try {
+    const response = await fetch(new URL("sw.js", scope), { cache: "no-cache" });
+    if (!response.ok) return GONE.includes(response.status);
+    return !response.redirected && !(await response.text()).includes("__COURSE__");
+  } catch {
+    return false;
+  }
 }
 
 /**

@@ -78,9 +78,15 @@ export function derived(from, edit) {
     next.set(path, Buffer.from(renamed.reduce((text, [a, b]) => text.replaceAll(a, b),
       bytes.toString())));
   }
-  const files = course.files.map(([before, , , ...part]) => {
+  const files = course.files.map(([before, , , part, stamp]) => {
     const path = renamed.reduce((name, [a, b]) => name.replace(a, b), before);
-    return [path, next.get(path).length, sum(next.get(path)), ...part];
+    if (stamp && !next.get(path).equals(from.get(path))) {
+      const former = stamp;
+      stamp = `page-${sum(next.get(path)).slice(0, 10)}`;
+      next.set(path, Buffer.from(next.get(path).toString().replace(former, stamp)));
+    }
+    const optional = [part, stamp].filter((each) => each !== undefined);
+    return [path, next.get(path).length, sum(next.get(path)), ...optional];
   });
   const bytes = files.reduce((all, [, size]) => all + size, 0);
   const list = { build: sum(JSON.stringify(files)).slice(0, 10), bytes, files };

@@ -1,0 +1,24 @@
+// Says so when the saved course hides whatever its server has now, and offers to remove it.
+
+import { button } from "../../ui/controls.js";
+import { h } from "../../ui/dom.js";
+import { find, mount } from "../dom.js";
+
+/** @import { Translate } from "../../ui/types.js" */
+
+/**
+ * The notice is above the page's text, because a reader who expects another site will not look at
+ * the footer.
+ * @param {Translate} t
+ * @param {() => Promise<void>} remove removes the saved course
+ */
+export function showWithdrawnNotice(t, remove) {
+  const press = async () => {
+    await remove();
+    location.reload();
+  };
+  mount((container) => find(document, "main").prepend(container), () =>
+    h("div", { class: "script-notice", role: "status" },
+      h("p", null, t("save.withdrawn")),
+      h("p", null, button(t("save.withdrawn.remove"), press))))();
+}

@@ -1,0 +1,82 @@
+// The saved course on hosts that rewrite its pages, and on a host that has moved on.
+
+import { expect } from "@playwright/test";
+
+import { built } from "../support/deploy.js";
+import { bare } from "../support/element.js";
+import { pattern, text } from "../support/messages.js";
+import { cacheNames, registrations, save, test } from "../support/offline.js";
+import { broken, edited } from "../support/server.js";
+
+const PAGES = /(\.html|\/)$/;
+
+async function expectDemoOffline(page, server, path) {
+  await server.goDown();
+  await page.goto(server.origin + path);
+  await expect(page.locator("html")).toHaveAttribute("data-scripts", "allowed");
+  expect(await page.locator("klog-demo").first().evaluate((demo) => demo.run()))
+    .toMatchObject({ state: "same" });
+}
+
+test("a CDN adds a script to each page, and delays all that do not opt out @smoke",
+  async ({ page, server }) => {
+    server.spoil(PAGES, (answer) => bare({ ...answer, body: Buffer.from(`${answer.body}`
+      .replace(/<script (?!data-cfasync="false"|type=)/g, '<script type="delayed" ')
+      .replace("</body>", `<script src="/cdn/load.js?ray=${Math.random()}"></script></body>`)) }));
+    await save(page, `${server.origin}/en/glossary.html`, "en");
+    await expectDemoOffline(page, server, "/en/demos.html");
+  });
+
+test("a host redirects each page to its address without .html", async ({ page, server }) => {
+  const pretty = [...built()].filter(([name]) => name.endsWith(".html"))
+    .map(([name, body]) => [name.replace(/\.html$/, ""), body]);
+  server.deploy("/", new Map([...built(), ...pretty]));
+  server.spoil(/\/[\w-]+$/, (answer) => ({ ...answer, headers: { "content-type": "text/html" } }));
+  for (const [name] of pretty) {
+    server.spoil(new RegExp(`^/${name}\\.html$`),
+      () => ({ status: 308, headers: { location: `/${name}` }, body: "" }));
+  }
+  await save(page, `${server.origin}/en/glossary.html`, "en");
+  await expectDemoOffline(page, server, "/en/demos");
+});
+
+test("a login page in place of a page is refused", async ({ page, server }) => {
+  server.spoil(/en\/recovery\.html$/, edited(/^[^]*$/, "<!doctype html><title>Log in</title>"));
+  await page.goto(`${server.origin}/en/glossary.html`);
+  await page.getByRole("button", { name: pattern("en", "save.button.none") }).click();
+  await expect(page.getByRole("alert"))
+    .toHaveText(pattern("en", "save.error.other-page", { path: "en/recovery.html" }));
+});
+
+const OTHER_PAGE = Buffer.from("<!doctype html><h1>Another project</h1>");
+
+for (const [name, swJS] of [
+  ["nothing", null], ["its page", OTHER_PAGE], ["its own worker", Buffer.from("// a worker\n")],
+]) {
+  test(`another project at the address, with ${name} as sw.js, can be reached @smoke`,
+    async ({ page, server }) => {
+      const foot = await save(page, `${server.origin}/en/`, "en");
+      await page.evaluate(() => localStorage.setItem("kaen-log /", "{}"));
+      server.deploy("/", new Map([["en/index.html", OTHER_PAGE], ["sw.js", swJS]]));
+      await page.goto(`${server.origin}/en/index.html`);
+      await expect(page.getByText(text("en", "save.withdrawn"))).toBeInViewport();
+      await expect(foot.take).toBeHidden();
+      await page.getByRole("button", { name: text("en", "save.withdrawn.remove") }).click();
+      await expect(page.getByRole("heading", { name: "Another project" })).toBeVisible();
+      expect([await registrations(page), await cacheNames(page)]).toEqual([[], []]);
+      expect(await page.evaluate(() => localStorage.getItem("kaen-log /"))).not.toBeNull();
+    });
+}
+
+test("a host that is well, broken, down or asks for a login has not withdrawn the course",
+  async ({ server }) => {
+    const { isWithdrawn } = await import("../../js/offline/registration.js");
+    const answers = [(answer) => answer, broken, (answer) => ({ ...answer, status: 401 }),
+      () => ({ status: 302, headers: { location: "/en/" }, body: "" })];
+    for (const answer of answers) {
+      server.spoil(/sw\.js$/, answer);
+      expect(await isWithdrawn(`${server.origin}/`)).toBe(false);
+    }
+    await server.goDown();
+    expect(await isWithdrawn(`${server.origin}/`)).toBe(false);
+  });
