@@ -4,8 +4,10 @@
 
 import "./demo-classic.js";
 
+import shellStyles from "../ui/css/shell.css";
 import { render } from "../ui/dom.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
+import { hasSavedWork, showFileButtons } from "./frame-files.js";
 import { incidentChildrenOf } from "./frame-incident.js";
 import { childrenOf } from "./frame-lesson.js";
 import { postHeight, postResults } from "./frame-messages.js";
@@ -17,6 +19,9 @@ import { moveOf } from "./keys.js";
 /** A link must not make the page load other files. */
 const FORBIDDEN = ["base", "worker-url", "src", "expected", "poster"];
 const OF_PLAYGROUND = ["preset", "script", "goal", "controls", "views", "setup", "step", "alert"];
+
+const footer = document.body.appendChild(document.createElement("footer"));
+const footerRoot = footer.attachShadow({ mode: "open" });
 
 function update() {
   const given = new URLSearchParams(location.hash.slice(1));
@@ -30,6 +35,13 @@ function update() {
     if (value === null) element.removeAttribute(name);
     else element.setAttribute(name, value);
   }
+  const isExercise = given.has("goal") || /^exercise-/.test(given.get("preset") ?? "");
+  // A script that the reader has solved it with is judged again, and so posted.
+  if (isExercise && !given.has("loading") && hasSavedWork()) {
+    element.setAttribute("loading", "eager");
+  }
+  if (isExercise && !given.has("present")) showFileButtons(footerRoot);
+  else render(footerRoot, null);
   if (isPlayground) render(element, [childrenOf(given), incidentChildrenOf(given)]);
   if (!element.isConnected) {
     document.getElementById("frame")?.replaceChildren(element);
@@ -48,4 +60,5 @@ document.addEventListener("keydown", (event) => {
 postHeight();
 window.addEventListener("hashchange", update);
 adoptStyles(document, [styles]);
+adoptStyles(footerRoot, [shellStyles]);
 update();

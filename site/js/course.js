@@ -3,6 +3,7 @@
 import { start } from "../embed/element.js";
 import { postResults } from "../embed/frame-messages.js";
 import { getSession, setup } from "../embed/session.js";
+import { isBrowserTooOld } from "../ui/browser-support.js";
 import { translator } from "../ui/i18n.js";
 import { playgroundPage } from "../ui/player/kafka-notes.js";
 import { Progress } from "../ui/saved/progress.js";
@@ -54,6 +55,10 @@ import { enableTerms } from "./terms.js";
  */
 export function startPage({ tools = [], single } = {}) {
   const { lang, dataset: data } = document.documentElement;
+  if (isBrowserTooOld()) {
+    data.oldBrowser = ""; // the page stays as it is without scripts, and says why
+    return;
+  }
   const root = new URL(single ? "." : data.root || ".", document.baseURI);
   const { page: name = "", build = "" } = data;
   const at = (path = "") => new URL(path, root).href;
@@ -118,12 +123,21 @@ export function startPage({ tools = [], single } = {}) {
     ["main", enableStickyColumns],
     ["main", openForPrint],
   ];
+  if (window.parent !== window) reportToParent(page);
   enableParts(parts, page);
-  if (window.parent !== window) {
-    data.framed = "";
-    postResults(({ id }) => ({ page: name, id }));
-  }
   data.scripts = "allowed"; // see scripts-allowed.js
+}
+
+/**
+ * Posts the results of a page that is in an iframe.
+ * @param {Page} page
+ */
+function reportToParent({ name, progress }) {
+  document.documentElement.dataset.framed = "";
+  postResults(({ id }) => ({ page: name, id }));
+  if (!progress.solved.includes(name)) return;
+  // The saved solution is judged and posted now, and not only if the reader scrolls to it.
+  for (const exercise of all("klog-playground[goal]")) exercise.setAttribute("loading", "eager");
 }
 
 /**

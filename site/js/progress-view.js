@@ -29,7 +29,9 @@ export function showProgress(footer, page) {
   const loadedFile = document.createElement("div");
   loadedFile.className = "task";
   const fileButtons = progressFileButtons(loadedFile, page, () => update());
-  const form = mount((container) => footer.append(container, loadedFile), () => [
+  const files = footer.appendChild(document.createElement("div"));
+  files.className = "progress-files";
+  const form = mount((container) => files.append(container, loadedFile), () => [
     window.parent !== window && h("p", null, t("progress.framed")),
     h("p", null, t(progress.isStored ? "progress.stored" : "progress.not-stored")),
     h("p", { class: "row" }, fileButtons),

@@ -97,5 +97,8 @@ export function enableWorkshop(host, { name, root: site, session, progress, down
     judge.stop();
   });
   leaving.observe(document.documentElement, { childList: true });
-  if (window.parent !== window) postHeight();
+  if (window.parent !== window) {
+    postHeight();
+    workshop.reportIfSolved();
+  }
 }

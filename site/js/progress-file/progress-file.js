@@ -5,7 +5,7 @@ import { h, render } from "../../ui/dom.js";
 import { download } from "../../ui/export.js";
 import { languageOf, shorten } from "../../ui/i18n.js";
 import { readCourseWork, writeCourseWork } from "../../ui/saved/course-work.js";
-import { MAX_FILE_MB, formatFile, readFile } from "../../ui/saved/file.js";
+import { FILE_NAME, MAX_FILE_MB, formatFile, readFile } from "../../ui/saved/file.js";
 import { mergeWork } from "../../ui/saved/merge.js";
 import { find } from "../dom.js";
 import { summarize } from "./summary.js";
@@ -16,7 +16,6 @@ import { summarize } from "./summary.js";
 /** @import { Page } from "../course.js" */
 /** @import { PageSummary } from "./summary.js" */
 
-const FILE_NAME = "kaen-log-progress.json";
 /** Laying out more of a page's scripts would freeze the page. A merge takes them whole. */
 const MAX_SHOWN_TEXTS = 20;
 const MAX_SHOWN_CHARACTERS = 20_000;

@@ -9,6 +9,7 @@ import { asObject, isEqual, parseJSON, parseProgress } from "./records.js";
 /** @typedef {{ work: CourseWork, savedAt: Date }} ProgressFile */
 /** @typedef {"foreign" | "damaged" | "newer" | "oversized" | "unreadable"} Problem */
 
+export const FILE_NAME = "kaen-log-progress.json";
 const FORMAT = "kaen-log progress";
 const VERSION = 1;
 /** More than a browser's local storage holds, even in Thai. */

@@ -63,7 +63,7 @@ export class ProgramPanel {
       draft.isLinked && h("p", { class: "aside row" }, t("workshop.linked"),
         button(t("workshop.close-link"), this.#hooks.onCloseLink)),
       editor,
-      isUnsaved && notSavedView(t, { inCourse: window.parent === window }),
+      isUnsaved && notSavedView(t, { inCourse: true }),
       this.#heldView(),
       this.#othersView());
   }

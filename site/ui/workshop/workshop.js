@@ -85,6 +85,12 @@ export class Workshop {
     return this.#session.preload();
   }
 
+  /** Reports a level that was solved on an earlier visit. */
+  reportIfSolved() {
+    if (this.#work.held === null) return;
+    this.#context.emit("klog-result", { state: RESULT_STATES.holds, lesson: this.#lessonResult() });
+  }
+
   /** Stops whatever it is doing. */
   stop() {
     this.#session.controller.stop();

@@ -1,0 +1,80 @@
+// Work in an iframe goes into a file and comes back, and the page around the frame is told of it.
+
+import { expect } from "@playwright/test";
+
+import { put, test } from "../support/element.js";
+import { levelOf, solutionOf } from "../support/level.js";
+import { text } from "../support/messages.js";
+import { playgroundOf } from "../support/playground.js";
+
+const EXERCISE = new URLSearchParams({ lang: "en", controls: "send", goal: "expect log-end=1" });
+
+const FRAMES = {
+  level: {
+    path: "en/workshop-produce.html",
+    solve: (frame) => levelOf(frame).judge(solutionOf("produce"), "holds"),
+  },
+  lesson: {
+    path: "en/04-fetch.html",
+    async solve(frame) {
+      const exercise = frame.locator("klog-playground[goal]").first();
+      await exercise.scrollIntoViewIfNeeded();
+      const { script, choose } = playgroundOf(exercise);
+      await choose("play.script");
+      await script.fill(await exercise.getAttribute("solution"));
+    },
+  },
+  embed: {
+    path: `embed.html#${EXERCISE}`,
+    solve: (frame) => playgroundOf(frame.locator("klog-playground")).press("send"),
+  },
+};
+
+/** Opens a page of another origin with a frame in it. */
+async function openFrame({ page, site, other }, path) {
+  await page.goto(put(other, "around.html", `<script>
+    addEventListener("message", ({ data }) => {
+      if (data.state === "solved") document.title = "solved";
+    });
+  </script><iframe src="${site.url}${path}" width="1200" height="700"></iframe>`));
+  return page.frameLocator("iframe");
+}
+
+for (const [kind, { path, solve }] of Object.entries(FRAMES)) {
+  test(`a framed ${kind} is saved to a file, and posts that it is solved on each visit @smoke`,
+    async ({ page, site, other }) => {
+      const frame = await openFrame({ page, site, other }, path);
+      const button = (key) => frame.getByRole("button", { name: text("en", key), exact: true });
+      await solve(frame);
+      await expect(page).toHaveTitle("solved");
+      const [download] = await Promise.all(
+        [page.waitForEvent("download"), button("progress.save").click()]);
+
+      await page.goto("about:blank"); // so that the frame opens at its top
+      await openFrame({ page, site, other }, path);
+      await expect(page).toHaveTitle("solved");
+
+      await frame.locator("html").evaluate(() => localStorage.clear());
+      await page.reload();
+      await expect(button("progress.load")).toBeVisible();
+      await expect(page).toHaveTitle("");
+      await frame.locator("footer input[type=file]").setInputFiles(await download.path());
+      if (kind !== "embed") {
+        await button("progress.file.merge").click();
+        await button("run.reload").click();
+      }
+      await expect(page).toHaveTitle("solved");
+    });
+}
+
+test("embed.html explains a wrong file, and has the buttons only for an exercise @smoke",
+  async ({ page, site, other }) => {
+    const frame = await openFrame({ page, site, other }, FRAMES.embed.path);
+    await frame.locator("footer input")
+      .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("tea") });
+    await expect(frame.locator("footer").getByRole("alert"))
+      .toHaveText(text("en", "progress.file.error.foreign", { name: "a.txt" }));
+    await page.goto(`${site.url}embed.html#preset=retry`);
+    await expect(page.locator("klog-playground .boxes")).toBeVisible();
+    await expect(page.locator("footer").getByRole("button")).toHaveCount(0);
+  });
