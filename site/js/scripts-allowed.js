@@ -1,10 +1,13 @@
 // Runs before the first paint. Without this attribute the style sheet shows a notice that the
-// host blocks scripts; the deferred page script would let that notice flash.
+// host blocks scripts; the deferred page script would let that notice flash. In a browser that is
+// too old, the page script may not even parse.
 
+import { isBrowserTooOld } from "../ui/browser-support.js";
 import { serviceWorkers } from "./service.js";
 
 const { dataset } = document.documentElement;
-dataset.scripts = "loading";
+if (isBrowserTooOld()) dataset.oldBrowser = "";
+else dataset.scripts = "loading";
 document.addEventListener("DOMContentLoaded", () => {
   if (dataset.scripts === "loading") dataset.scripts = "failed"; // the page script has not run
 });

@@ -32,7 +32,7 @@ func (b *builder) packageFiles() error {
 	for _, source := range []string{"embed/" + engineTypes, "embed/" + elementTypes, "../LICENSE"} {
 		b.addEmbed(path.Base(source), read(source))
 	}
-	b.addEmbed(commandFile, b.esm("cli/main.js", nil))
+	b.addEmbed(commandFile, b.must(b.bundler.Command("cli/main.js", b.defines)))
 	b.addEmbed(licences.FileName, b.lessonTerms)
 
 	manifest, err := npm.ElementsManifest(b.site, elementModule)

@@ -21,8 +21,8 @@ type Bundler struct {
 	mu sync.Mutex // guards Inputs: plugins start builds of their own, concurrently
 }
 
-// options are common to every bundle. The target is what phones of some years ago run. Paths
-// are relative to site/ in all that esbuild writes, so that two folders give the same bytes.
+// options are common to every bundle. Paths are relative to site/ in all that esbuild writes, so
+// that two folders give the same bytes.
 func (b *Bundler) options(entry string) api.BuildOptions {
 	return api.BuildOptions{
 		AbsWorkingDir:     b.Site,
@@ -30,7 +30,10 @@ func (b *Bundler) options(entry string) api.BuildOptions {
 		Bundle:            true,
 		Write:             false,
 		Metafile:          true,
-		Target:            api.ES2022,       // an older one would turn private fields into slow WeakMaps
+		Target:            api.ES2022, // an older one would turn private fields into slow WeakMaps
+		Engines:           oldestBrowsers,
+		Supported:         syntaxOverrides,
+		LogOverride:       strictness,
 		Charset:           api.CharsetASCII, // a classic script is decoded in its page's encoding
 		MinifyWhitespace:  true,
 		MinifyIdentifiers: true,
@@ -62,6 +65,16 @@ func (b *Bundler) Module(entry string, define map[string]any, external ...string
 	o.Format = api.FormatESModule
 	o.Platform = api.PlatformNeutral
 	o.External = append([]string{"node:*"}, external...)
+	return b.buildWith(o, define)
+}
+
+// Command bundles entry as an ES module that only Node runs, with define as in ClassicWith.
+func (b *Bundler) Command(entry string, define map[string]any) ([]byte, error) {
+	o := b.options(entry)
+	o.Format = api.FormatESModule
+	o.Platform = api.PlatformNeutral
+	o.External = []string{"node:*"}
+	o.Engines, o.Supported = nil, nil
 	return b.buildWith(o, define)
 }
 

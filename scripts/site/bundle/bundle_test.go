@@ -102,3 +102,26 @@ func TestWrappedWasmExecLeavesTheGlobalObjectAlone(t *testing.T) {
 		t.Fatalf("%v: %s", err, out)
 	}
 }
+
+func TestBundlesSuitTheOldestBrowsers(t *testing.T) {
+	b := siteWith(t, map[string]string{
+		"nested.css":    ".a { .b { color: red } }",
+		"static.js":     "class A { static { console.log(A); } }",
+		"lookbehind.js": "console.log(/(?<!a)b/);",
+		"sets.js":       "console.log(/[a--b]/v);",
+	})
+	if style, err := b.Style("nested.css"); err != nil || string(style) != ".a .b{color:red}\n" {
+		t.Errorf("nested CSS became %q, %v", style, err)
+	}
+	if script, err := b.Classic("static.js"); err != nil || strings.Contains(string(script), "static") {
+		t.Errorf("a static block became %q, %v", script, err)
+	}
+	for _, entry := range []string{"lookbehind.js", "sets.js"} {
+		if _, err := b.Classic(entry); err == nil || !strings.Contains(err.Error(), entry+":1:") {
+			t.Errorf("%s: got error %v, want one with its place", entry, err)
+		}
+	}
+	if _, err := b.Command("lookbehind.js", nil); err != nil {
+		t.Errorf("a command for Node: %v", err)
+	}
+}

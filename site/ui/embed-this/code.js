@@ -32,8 +32,8 @@ const escape = (text) => text.replace(/[&<`\t\n]|\{(?=[{%#])/g, reference);
  * Also escapes what MDX would change between tags, where it reads Markdown and expressions.
  * @param {string} text
  */
-const escapeText = (text) =>
-  escape(text).replace(/[{*[\\~$]|(?<![a-z\d])_|_(?![a-z\d])/gi, reference);
+const escapeText = (text) => escape(text).replace(/[{*[\\~$]|[a-z\d]_(?=[a-z\d])|_/gi,
+  (found) => found.length > 1 ? found : reference(found)); // inside a word, _ means nothing
 
 /**
  * Begins an indented line. MDX must not take it for a heading, a list or another block, even in
