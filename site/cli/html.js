@@ -109,23 +109,34 @@ export function readRaw(text, node) {
 export function parseElement(text, start, format = {}) {
   const root = openingTag(text, start, format);
   if (root.closedBy === "slash") return root;
-  if (!readChildren(text, root, format)) return endedByQuarto(root) ?? { ...root, children: [] };
+  const isClosed = readChildren(text, root, format);
+  const ended = (!isClosed || root.children.some(hasLesson)) && endedByQuarto(text, root);
+  if (ended) return ended;
+  if (!isClosed) return { ...root, children: [] };
   root.closedBy = "tag";
   return root;
 }
 
+/** @type {(node: Node | string) => boolean} */
+const hasLesson = (node) => typeof node !== "string"
+  && (/^klog-(playground|demo)$/.test(node.tag) || node.children.some(hasLesson));
+
 /**
- * Quarto leaves an empty paragraph in the place of an end tag, and puts that tag after the lessons
- * that follow. The element ends at the paragraph, as embed/markdown-repair.js has it.
+ * Quarto moves an end tag after the lessons that follow. It leaves a paragraph that is empty or
+ * begins with a space, and the element ends there, as embed/markdown-repair.js has it.
+ * @param {string} text
  * @param {Node} root with the content up to the next of its kind
  * @returns {Node | null}
  */
-function endedByQuarto(root) {
-  const at = root.children.findLastIndex((child) => typeof child !== "string" && child.tag === "p"
-    && child.end - child.start === "<p></p>".length);
-  const paragraph = /** @type {Node | undefined} */ (root.children[at]);
-  if (!paragraph) return null;
-  return { ...root, children: root.children.slice(0, at), end: paragraph.end, closedBy: "tag" };
+function endedByQuarto(text, root) {
+  for (const [i, child] of root.children.entries()) {
+    if (typeof child === "string") continue;
+    if (/^<p>(\s[^]*[^\n])?<\/p>$/.test(text.slice(child.start, child.end))) {
+      return { ...root, children: root.children.slice(0, i), end: child.start, closedBy: "tag" };
+    }
+    if (hasLesson(child)) break;
+  }
+  return null;
 }
 
 /**

@@ -54,17 +54,28 @@ const isInList = (lines) =>
 const marginAt = (text, offset) => text.slice(text.lastIndexOf("\n", offset) + 1, offset);
 
 /**
- * Pandoc reads what is between block tags as Markdown, where indentation makes a code block.
+ * Pandoc reads all but a <pre> as Markdown, which has code blocks and typographic dashes.
  * @type {(text: string, element: Node) => Pitfall[]}
  */
 export function pandocPitfalls(text, element) {
   const depth = marginAt(text, element.start).length; // a list item's is no indentation
-  return descendants(element)
-    .filter(({ tag, start }) => /^(p|pre|div)$/.test(tag)
-      && /^( {4,}|\t+)$/.test(marginAt(text, start).slice(depth)))
-    .slice(0, 1)
-    .map(({ start }) => ({ offset: start, message: "Pandoc may take this line for a code block: " +
-      "indent it by fewer than four spaces, or put the lesson in a {=html} fence" }));
+  const inPre = descendants(element).filter(({ tag }) => tag === "pre")
+    .flatMap((pre) => [pre, ...descendants(pre)]);
+  const nodes = [element, ...descendants(element)];
+  const indented = nodes.find(({ tag, start }) => /^(p|pre|div)$/.test(tag)
+    && /^( {4,}|\t+)$/.test(marginAt(text, start).slice(depth)));
+  const dashed = nodes.find((node) => !inPre.includes(node) && node.tag !== "script"
+    && node.children.some((child) => typeof child === "string" && /--\w/.test(child)));
+  const found = [];
+  if (indented) {
+    found.push({ offset: indented.start, message: "Pandoc may take this line for a code block: " +
+      "indent it by fewer than four spaces, or put the lesson in a {=html} fence" });
+  }
+  if (dashed) {
+    found.push({ offset: dashed.start,
+      message: "Pandoc turns -- into a dash here: put the lesson in a {=html} fence" });
+  }
+  return found;
 }
 
 /**

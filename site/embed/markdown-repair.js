@@ -24,8 +24,8 @@ export function repairContent(host) {
 }
 
 /**
- * Moves out what follows the empty paragraph that is left of Pandoc's <p></klog-playground></p>.
- * An element that has been closed has a line end after it, or more of its lesson.
+ * Moves out what follows the end tag in Pandoc's <p></klog-playground></p>. An element that has
+ * been closed has a line end after it, or more of its lesson.
  * @param {HTMLElement} host
  */
 function releaseContent(host) {
@@ -36,14 +36,22 @@ function releaseContent(host) {
   // Pandoc's own code blocks have a <code>.
   const lastPart = own.findLastIndex((child) =>
     child.matches(`${PART}, :has(${PART}), pre:not(:has(code))`));
-  const end = own.slice(lastPart + 1)
-    .find((child) => isBare(child, "p:empty") && followsSpace(child));
-  if (!end?.nextElementSibling) return;
+  const end = children.slice(lastPart + 1, own.length + 1).find(hadEndTag);
+  if (!end || !end.firstChild && !end.nextElementSibling) return;
   repaired.add(host);
   const nodes = [...host.childNodes];
-  host.after(...nodes.slice(nodes.indexOf(end) + 1));
-  end.remove();
+  host.after(...nodes.slice(nodes.indexOf(end)));
+  if (!end.firstChild) end.remove();
 }
+
+/**
+ * Such a paragraph is empty, or begins with the space before the author's next line. One that the
+ * author wrote as HTML has a line end on both sides of its text.
+ * @param {Element} element
+ */
+const hadEndTag = (element) => isBare(element, "p") && followsSpace(element)
+  && (!element.firstChild || /^\s/.test(element.firstChild.nodeValue ?? "")
+    && !element.lastChild?.nodeValue?.endsWith("\n"));
 
 /**
  * Moves back what follows an element's paragraph, as far as it must be the element's: up to the

@@ -25,7 +25,7 @@ function messageKey({ code, message, detail }) {
   if (unsaved) return "unsaved";
   if (lfs) return "lfs";
   if (MAY_LACK_MEMORY.includes(code) && NO_MEMORY.test(message)) return "memory";
-  if (code === "network" && isFile) return "disk";
+  if (code === "network" && isFile) return /\.(js|wasm)$/.test(fileOf(url)) ? "disk" : "disk-fetch";
   if (code === "network" && opaque) return "sandbox";
   if (code === "http" && status === 404) return "missing";
   if (code === "http" && isEngine && REFUSED.includes(status)) return "blocked";

@@ -28,10 +28,12 @@ const (
 
 // entryMessages are the prefixes of the messages that an element needs before it has an engine: its
 // buttons, and the errors of loading a script or a lesson. The engine's client brings the others.
-var entryMessages = []string{"run.", "quote.hint", "error.old-browser", "error.usage", "error.failed",
-	"error.missing", "error.http", "error.html", "error.network", "error.disk", "error.sandbox",
-	"error.empty", "error.not-wasm", "error.integrity", "error.stalled", "error.policy",
-	"error.set-base", "error.try-reload"}
+var entryMessages = []string{
+	"run.", "quote.hint", "error.old-browser", "error.usage", "error.failed", "error.missing",
+	"error.http", "error.html", "error.network", "error.disk", "error.sandbox", "error.empty",
+	"error.not-wasm", "error.integrity", "error.stalled", "error.policy", "error.set-base",
+	"error.try-reload",
+}
 
 // frameMessages are those that embed.html adds.
 var frameMessages = []string{"progress.save", "progress.load", "progress.file.error."}
@@ -86,7 +88,8 @@ func (b *builder) embed(worker []byte, client page.Client) {
 		ClusterIntegrity: integrityWithAnyLineEnds(cluster),
 		ClusterPresets:   client.ClusterPresets(),
 	}
-	entry := defines{"__KLOG_FILES__": files, "__KLOG_MESSAGES__": client.MessagesWith(entryMessages...)}
+	entry := defines{"__KLOG_FILES__": files,
+		"__KLOG_MESSAGES__": client.MessagesWith(entryMessages...)}
 	engine := defines{"__KLOG_ASSETS__": b.engineAssets(files.Wasm, files.Worker)}
 	script := b.classic("embed/demo-classic.js", entry)
 	lazy := []string{"./" + viewsModule, "./" + clusterModule, "./" + packedModule,

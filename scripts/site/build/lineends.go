@@ -9,7 +9,7 @@ import (
 // into LFS, whose pointers most hosts serve as they are.
 const (
 	gitAttributesName = ".gitattributes"
-	gitAttributes     = "# These files are checked against their hashes, so Git must keep their bytes.\n" +
+	gitAttributes     = "# These files are checked by their hashes, so Git must not change them.\n" +
 		"* -text -filter\n"
 )
 

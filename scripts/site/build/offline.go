@@ -103,10 +103,7 @@ func megabytes(n int64) string { return fmt.Sprintf("%.1f", float64(n)/1e6) }
 // a line that lists them. Whatever changes in the course or in the code changes its bytes, by
 // which browsers know a new build.
 func addServiceWorker(o output.Files, code []byte) error {
-	stamps, err := stampPages(o)
-	if err != nil {
-		return err
-	}
+	stamps := stampPages(o)
 	var list course
 	for _, name := range o.Names() {
 		if !isSaved(name) {

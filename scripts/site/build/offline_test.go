@@ -65,6 +65,19 @@ func TestTheServiceWorkerListsEveryFileThatPagesLeadTo(t *testing.T) {
 	}
 }
 
+func TestEachSavedPageEndsWithAStampOfItsOwn(t *testing.T) {
+	o := output.Files{"a.html": []byte("<body>a</body>"), "b.html": []byte("<body>b</body>"),
+		"a.js": []byte("</body>"), page.EmbedName: []byte("<body>not saved</body>")}
+	stamps := stampPages(o)
+	if len(stamps) != 2 || stamps["a.html"] == stamps["b.html"] {
+		t.Errorf("the stamps are %v", stamps)
+	}
+	want := `<body>a<template data-stamp="` + stamps["a.html"] + "\"></template>\n</body>"
+	if got := string(o["a.html"]); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // TestTheServiceWorkerChangesWithEveryFile: browsers find a new build by nothing else.
 func TestTheServiceWorkerChangesWithEveryFile(t *testing.T) {
 	made := func(edit func(output.Files), code string) (string, string) {

@@ -113,7 +113,8 @@ func TestBundlesSuitTheOldestBrowsers(t *testing.T) {
 	if style, err := b.Style("nested.css"); err != nil || string(style) != ".a .b{color:red}\n" {
 		t.Errorf("nested CSS became %q, %v", style, err)
 	}
-	if script, err := b.Classic("static.js"); err != nil || strings.Contains(string(script), "static") {
+	script, err := b.Classic("static.js")
+	if err != nil || strings.Contains(string(script), "static") {
 		t.Errorf("a static block became %q, %v", script, err)
 	}
 	for _, entry := range []string{"lookbehind.js", "sets.js"} {

@@ -28,9 +28,10 @@ const pandoc = (markdown, ...options) => execFileSync(process.env.PANDOC || "pan
   ["--standalone", "--metadata=title:A", "--metadata=lang:en", ...options],
   { input: `<script defer src="${SCRIPT}"></script>\n\n${markdown}` });
 
-/** Returns a chapter that has a paragraph after each lesson. */
-const chapterOf = (lessons) => lessons.map((code, i) =>
-  `${i % 2 ? "" : `## Part ${i}\n\n`}${code}\n\nAfter ${i}.\n\n    send rice\n`).join("\n");
+/** Returns a chapter that has a paragraph after each lesson, some without a blank line. */
+const chapterOf = (lessons) => lessons.flatMap((code, i) => [
+  i % 2 ? "" : `## Part ${i}\n`, code.trim(), `${i % 3 ? "\n" : ""}After ${i}.\n`, "    send rice\n",
+]).join("\n");
 
 /** Builds the lessons as one page, and expects each to be what it is in plain HTML. */
 async function expectSameLessons({ page, author }, lessons, ...options) {

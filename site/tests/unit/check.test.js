@@ -136,6 +136,8 @@ test("a section that its flags leave out, and a tag that Pandoc makes code, get 
     "on.html": [demo('section="resend" seq="3..4"') + demo('resend="false"')],
     "deep.qmd": [nested("    "), /:3: note: Pandoc may take this line for a code block/],
     "tab.rmd": [nested("\t"), /:3: note: Pandoc may take/],
+    "dash.qmd": [tag({ script: "send a --drop ack" }, '<p slot="task"><code>--drop</code></p>'),
+      /note: Pandoc turns -- into a dash/],
     "shallow.qmd": [nested("  ")],
     "fenced.qmd": [`\`\`\`{=html}\n${nested("    ")}\n\`\`\`\n`],
     "other.md": [nested("    ")],
@@ -143,7 +145,11 @@ test("a section that its flags leave out, and a tag that Pandoc makes code, get 
   assert.equal(status, 0);
   const swallowed = "\n<pre>send tea</pre>\n<p></p>\n<p>Text.</p>\n" +
     tag({}, "\n<pre>snd rice</pre>\n<p></p>\n");
-  check({ "quarto.html": [tag({}, swallowed), /:6: .*snd/] });
+  check({
+    "quarto.html": [tag({}, swallowed), /:6: .*snd/],
+    "text.html": [tag({}, swallowed.replace("<p></p>", "<p> Next line.</p>")), /:6: .*snd/],
+    "demo.html": [`<klog-demo>${swallowed}</klog-demo>`, /:6: .*snd/],
+  });
   check({ "built.html": [tag({}, '<pre><code>&lt;pre slot="setup">send tea</code></pre>'),
     /took this lesson's tags for a code block/] });
 });

@@ -24,6 +24,7 @@ const rows = [
   ["network", { url }, "network"],
   ["network", { url, opaque: true }, "sandbox"],
   ["network", { url: "file:///course/klog.wasm", opaque: true }, "disk"],
+  ["network", { url: "file:///course/tea.klog" }, "disk-fetch", { file: "tea.klog" }],
   ["integrity", { url }, "integrity"],
   ["not-wasm", { url, lfs: true }, "lfs"],
   ["old-browser", {}, "old-browser"],

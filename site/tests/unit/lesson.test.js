@@ -33,6 +33,8 @@ test("a theme's copy buttons are no part of a lesson", () => {
     inside("", copy),
     inside(h("div", { class: "buttons" }, h("button", null, "คัดลอก")), ""),
     inside("", h("span", { role: "button" }, "Copied!")),
+    inside("", h("span", { class: "copy-to-clipboard" }, "Copy")),
+    inside(h("a", { class: "copybtn" }, "Copy"), ""),
     (pre) => [h("a", { class: "btn copy" }, "copy"), pre],
     (pre) => [pre, h("div", { class: "toolbar" }, h("span", null, "Text"), copy)],
   ]) assert.deepEqual(lesson(add), lesson((pre) => pre));

@@ -34,6 +34,9 @@ test("a block has the same lines in every highlighter's markup", () => {
     `<figure><figcaption>Output</figcaption><pre>${lines.map((each) =>
       `<div><div class="gutter">1</div><div>${each || "\n"}</div></div>`).join("")}</pre></figure>`,
     `<pre>${lines.map((each) => line(each, `<span class="ln">1</span>${each}\n`)).join("")}</pre>`,
+    `<div><div class="code-with-filename-file"><pre>out.txt</pre></div><pre>${
+      lines.join("\n")}<span class="copy-to-clipboard">Copy</span></pre></div>`,
+    `<div class="copy"><pre class="has-copy-button">${lines.join("\n")}</pre></div>`,
     `<table><tr><td class=linenos><pre>1\n2\n3</pre><td><pre>${lines.join("\n")}</pre></table>`,
     `<table><tr><td><pre><span style="user-select: none">1\n</span></pre></td><td><pre>${
       lines.join("\n")}\n</pre></td></tr></table><p></p>`,

@@ -2,20 +2,19 @@
 // markup. The element and kaen-log check both read a page through this file.
 
 import { klogError } from "../../runtime/error.js";
-import { BUTTONS, matches } from "../source/theme-buttons.js";
+import { isButton, matches } from "../source/theme-buttons.js";
 
 /** @import { Markup } from "../source/lesson.js" */
 /** @import { Translate } from "../types.js" */
 
-/** What highlighters and themes add to a block. None of it is part of the quote. */
+/** What highlighters and themes add to a block, besides buttons. None of it is part of the quote. */
 const DECORATIONS = [
   // Line numbers. Hugo's default markup has no classes, and marks them only by their style.
   ".ln", ".lnt", ".lineno", ".linenos", ".line-number", ".line-numbers-rows",
   ".line-numbers-wrapper", ".linenumber", ".hljs-ln-numbers", ".gutter", ".rouge-gutter",
   "[style*=user-select:none]", "[aria-hidden*=true]",
   // Titles, and the name of the language.
-  "figcaption", ".filename", ".code-title", ".lang",
-  ...BUTTONS,
+  "figcaption", ".filename", ".code-title", ".code-with-filename-file", ".lang",
   // What a browser does not show as text.
   "script", "style", "link", "template", "svg",
 ];
@@ -24,8 +23,8 @@ const DECORATIONS = [
 const LINES = ["div", "li", "tr", ".line", ".token-line", ".code-line"];
 
 /** @type {(node: Markup | string) => boolean} */
-const isDecoration = (node) =>
-  typeof node !== "string" && DECORATIONS.some((selector) => matches(node, selector));
+const isDecoration = (node) => isButton(node)
+  || typeof node !== "string" && DECORATIONS.some((selector) => matches(node, selector));
 
 /** @type {(node: Markup | string) => boolean} */
 const hasPre = (node) =>

@@ -2,9 +2,12 @@
 
 /** @import { Markup } from "./lesson.js" */
 
-export const BUTTONS = [
-  "button", "[role*=button]", "nav", ".buttons", ".copy", ".copy-button", ".toolbar",
-];
+const BUTTONS = ["button", "[role*=button]", "nav", ".buttons", ".toolbar"];
+/** The class of a span, a div or a link that serves as a button, such as "copybtn". */
+const COPY = /copy(?!able|right)|clipboard/i;
+
+/** @param {Markup} element */
+const classesOf = ({ props }) => props.class ?? props.classname ?? "";
 
 /**
  * Matches the selectors TAG, .CLASS and [ATTRIBUTE*=TEXT], where spaces in the attribute are
@@ -12,10 +15,9 @@ export const BUTTONS = [
  * @param {Markup} element
  * @param {string} selector
  */
-export function matches({ tag, props }, selector) {
-  if (selector.startsWith(".")) {
-    return (props.class ?? props.classname ?? "").split(/\s+/).includes(selector.slice(1));
-  }
+export function matches(element, selector) {
+  const { tag, props } = element;
+  if (selector.startsWith(".")) return classesOf(element).split(/\s+/).includes(selector.slice(1));
   const [, attribute, text = ""] = /^\[(.+)\*=(.+)\]$/.exec(selector) ?? [];
   return attribute ? (props[attribute] ?? "").replace(/\s/g, "").includes(text) : tag === selector;
 }
@@ -28,8 +30,9 @@ const hasContent = (node) => typeof node !== "string"
  * A theme may also mark a block itself with a class such as "copy".
  * @type {(node: Markup | string) => boolean}
  */
-const isButton = (node) => typeof node !== "string" && !hasContent(node)
-  && BUTTONS.some((selector) => matches(node, selector));
+export const isButton = (node) => typeof node !== "string"
+  && (BUTTONS.some((selector) => matches(node, selector)) || COPY.test(classesOf(node)))
+  && !hasContent(node);
 
 /**
  * Returns a copy of a lesson without the buttons in and beside its <pre> elements. A button
