@@ -30,7 +30,8 @@ const pandoc = (markdown, ...options) => execFileSync(process.env.PANDOC || "pan
 
 /** Returns a chapter that has a paragraph after each lesson, some without a blank line. */
 const chapterOf = (lessons) => lessons.flatMap((code, i) => [
-  i % 2 ? "" : `## Part ${i}\n`, code.trim(), `${i % 3 ? "\n" : ""}After ${i}.\n`, "    send rice\n",
+  i % 2 ? "" : `## Part ${i}\n`, code.trim(),
+  `${i % 3 ? "\n" : ""}After ${i}.\n`, "    send rice\n",
 ]).join("\n");
 
 /** Builds the lessons as one page, and expects each to be what it is in plain HTML. */

@@ -14,7 +14,9 @@ import { ciTest } from "../support/tier.js";
 
 /** The messages that the troubleshooting table explains. */
 const KEYS = ["error.missing", "error.html", "error.blocked", "error.blocked-html", "error.disk",
-  "error.sandbox", "error.integrity", "play.differs", "quote.note.no-place"];
+  "error.sandbox", "error.integrity", "play.differs", "quote.note.no-place", "error.disk-fetch",
+  "error.network", "error.lfs", "error.policy", "error.old-browser", "error.memory",
+  "play.indented-tags", "play.earlier-or-other"];
 
 const read = (path) => readFileSync(new URL(`../../content/${path}`, import.meta.url), "utf8");
 

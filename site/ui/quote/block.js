@@ -7,7 +7,7 @@ import { isButton, matches } from "../source/theme-buttons.js";
 /** @import { Markup } from "../source/lesson.js" */
 /** @import { Translate } from "../types.js" */
 
-/** What highlighters and themes add to a block, besides buttons. None of it is part of the quote. */
+/** What highlighters and themes add to a block, besides buttons. None of it is quoted. */
 const DECORATIONS = [
   // Line numbers. Hugo's default markup has no classes, and marks them only by their style.
   ".ln", ".lnt", ".lineno", ".linenos", ".line-number", ".line-numbers-rows",
