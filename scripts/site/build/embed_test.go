@@ -22,7 +22,7 @@ var packageNames = []string{
 	"klog-demo.bundler.mjs", "klog.bundler.mjs", "klog-views.mjs", "klog-packed.mjs",
 	"klog.lzma.wasm", "klog-cli.mjs", "klog-cluster.js", "klog-cluster.mjs",
 	"klog-quote.js", "klog-quote.mjs", "klog-demos.lzma.wasm", "klog-demos-packed.js",
-	"klog-demos-packed.mjs",
+	"klog-demos-packed.mjs", gitAttributesName,
 }
 
 // checkEmbed looks at the element and its package in a whole site.
