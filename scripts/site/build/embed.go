@@ -29,10 +29,11 @@ const (
 // entryMessages are the prefixes of the messages that an element needs before it has an engine: its
 // buttons, and the errors of loading a script or a lesson. The engine's client brings the others.
 var entryMessages = []string{
-	"run.", "quote.hint", "error.old-browser", "error.usage", "error.failed", "error.missing",
-	"error.http", "error.html", "error.network", "error.disk", "error.sandbox", "error.empty",
-	"error.not-wasm", "error.integrity", "error.stalled", "error.policy", "error.set-base",
-	"error.try-reload",
+	"run.run", "run.stop", "run.reset", "run.reload", "run.flags", "run.loading", "run.failed",
+	"run.poster", "run.unprinted", "quote.hint",
+	"error.old-browser", "error.usage", "error.failed", "error.missing", "error.http", "error.html",
+	"error.network", "error.disk", "error.sandbox", "error.empty", "error.not-wasm",
+	"error.integrity", "error.stalled", "error.policy", "error.set-base", "error.try-reload",
 }
 
 // frameMessages are those that embed.html adds.
