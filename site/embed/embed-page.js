@@ -36,7 +36,7 @@ function update() {
     else element.setAttribute(name, value);
   }
   const isExercise = given.has("goal") || /^exercise-/.test(given.get("preset") ?? "");
-  // A script that the reader has solved it with is judged again, and so posted.
+  // Saved work is judged as the frame opens, so that the page around it gets the result.
   if (isExercise && !given.has("loading") && hasSavedWork()) {
     element.setAttribute("loading", "eager");
   }

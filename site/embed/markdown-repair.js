@@ -5,7 +5,7 @@
 import { isBrowserTooOld } from "../ui/browser-support.js";
 
 const OURS = "klog-playground, klog-demo";
-/** What is a lesson's for certain. */
+/** Children that can only be parts of a lesson. */
 const PART = "[slot], [type='text/klog']";
 
 /** @type {WeakSet<HTMLElement>} */
@@ -24,8 +24,8 @@ export function repairContent(host) {
 }
 
 /**
- * Moves out what follows the end tag in Pandoc's <p></klog-playground></p>. An element that has
- * been closed has a line end after it, or more of its lesson.
+ * Moves out what follows the end tag in Pandoc's <p></klog-playground></p>. An element that is
+ * followed by text was closed properly, and is left alone.
  * @param {HTMLElement} host
  */
 function releaseContent(host) {
@@ -45,8 +45,8 @@ function releaseContent(host) {
 }
 
 /**
- * Such a paragraph is empty, or begins with the space before the author's next line. One that the
- * author wrote as HTML has a line end on both sides of its text.
+ * Reports whether a paragraph began with an ignored end tag. It is then empty, or begins with a
+ * space. In a paragraph that the author wrote as HTML, Pandoc also puts a line end after the text.
  * @param {Element} element
  */
 const hadEndTag = (element) => isBare(element, "p") && followsSpace(element)

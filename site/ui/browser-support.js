@@ -1,4 +1,4 @@
-// Tells a browser that is older than the oldest that the site is built for.
+// Detects a browser that is older than the supported versions.
 
 import { klogError } from "../runtime/error.js";
 

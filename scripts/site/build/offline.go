@@ -22,6 +22,9 @@ const (
 	killSwitch    = "sw-off.js"
 )
 
+// killSwitchMark lets a page tell killSwitch from the worker of another site.
+const killSwitchMark = "const __SAVING_OFF__ = true;\n"
+
 // course is what the service worker saves: the first line of sw.js, as JSON. Its types are in
 // site/sw/scope.d.ts.
 type course struct {
@@ -146,7 +149,7 @@ func (b *builder) offline() error {
 	if err != nil {
 		return err
 	}
-	return b.out.Add(killSwitch, off)
+	return b.out.Add(killSwitch, append([]byte(killSwitchMark), off...))
 }
 
 // unsavedMessages returns the text of the page that site/sw/unsaved.js writes, by language.

@@ -46,17 +46,21 @@ async function diagnose(url, error) {
 }
 
 /**
- * Reports whether the host has something else as sw.js, or nothing: sw-off.js, or another site's
- * files. A host that is down or asks for a login may still have the course.
+ * Finds out what the host serves as sw.js. The build marks both of our workers in their first line.
  * @param {string} scope
+ * @returns {Promise<"course" | "off" | "gone" | "unknown">} off: sw-off.js. gone: nothing, or
+ *   another site's file. unknown: the host is down, or asks for a login
  */
-export async function isWithdrawn(scope) {
+export async function hostedWorker(scope) {
   try {
     const response = await fetch(new URL("sw.js", scope), { cache: "no-cache" });
-    if (!response.ok) return GONE.includes(response.status);
-    return !response.redirected && !(await response.text()).includes("__COURSE__");
+    if (GONE.includes(response.status)) return "gone";
+    if (!response.ok || response.redirected) return "unknown";
+    const text = await response.text();
+    if (text.includes("__COURSE__")) return "course";
+    return text.includes("__SAVING_OFF__") ? "off" : "gone";
   } catch {
-    return false;
+    return "unknown";
   }
 }
 

@@ -7,7 +7,7 @@ import { h, render } from "../../ui/dom.js";
 import { find } from "../dom.js";
 import { ownRegistration, serviceWorkers } from "../service.js";
 import { addPart, checkSupport, leftOutView, megabytes } from "./parts.js";
-import { isWithdrawn, post, query, register, waitForInstall } from "./registration.js";
+import { hostedWorker, post, query, register, waitForInstall } from "./registration.js";
 import { RunLock } from "./run-lock.js";
 import { UpdateNotice } from "./update-notice.js";
 import { showWithdrawnNotice } from "./withdrawn-notice.js";
@@ -153,7 +153,7 @@ export class Saver {
     if (!registration) return;
     post(registration.active, "tidy");
     await registration.update().catch(() => {}); // on failure, the saved course stays
-    if (!await isWithdrawn(this.scope) || !await ownRegistration(this.scope)) return;
+    if (await hostedWorker(this.scope) !== "gone") return;
     this.notice.clear(); // a worker that waits is another site's, and no new version
     showWithdrawnNotice(this.t, () => this.remove());
   }
@@ -221,7 +221,7 @@ export class Saver {
     const fault = async () => {
       const cause = await Promise.race([reported,
         new Promise((resolve) => setTimeout(() => resolve(null), FAULT_TIMEOUT_MS))]);
-      if (!cause && await isWithdrawn(this.scope)) return { code: "off" };
+      if (!cause && await hostedWorker(this.scope) === "off") return { code: "off" };
       return cause ?? { code: "other", message: "the service worker gave no reason" };
     };
     const existing = await ownRegistration(this.scope);

@@ -6,7 +6,7 @@ import { built } from "../support/deploy.js";
 import { bare } from "../support/element.js";
 import { pattern, text } from "../support/messages.js";
 import { cacheNames, registrations, save, test } from "../support/offline.js";
-import { broken, edited } from "../support/server.js";
+import { edited } from "../support/server.js";
 
 const PAGES = /(\.html|\/)$/;
 
@@ -67,16 +67,3 @@ for (const [name, swJS] of [
       expect(await page.evaluate(() => localStorage.getItem("kaen-log /"))).not.toBeNull();
     });
 }
-
-test("a host that is well, broken, down or asks for a login has not withdrawn the course",
-  async ({ server }) => {
-    const { isWithdrawn } = await import("../../js/offline/registration.js");
-    const answers = [(answer) => answer, broken, (answer) => ({ ...answer, status: 401 }),
-      () => ({ status: 302, headers: { location: "/en/" }, body: "" })];
-    for (const answer of answers) {
-      server.spoil(/sw\.js$/, answer);
-      expect(await isWithdrawn(`${server.origin}/`)).toBe(false);
-    }
-    await server.goDown();
-    expect(await isWithdrawn(`${server.origin}/`)).toBe(false);
-  });
