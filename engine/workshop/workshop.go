@@ -111,7 +111,7 @@ func (c command) read(path string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	source, err := io.ReadAll(io.LimitReader(file, program.MaxBytes+1))
+	source, err := io.ReadAll(io.LimitReader(file, program.MaxFileBytes+1))
 	return source, errors.Join(err, file.Close())
 }
 

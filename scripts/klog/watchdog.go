@@ -14,7 +14,10 @@ import (
 
 	"kaenlog/engine/cli"
 	"kaenlog/engine/workshop"
+	"kaenlog/scripts/klog/internal/starlarkinit"
 )
+
+func init() { starlarkinit.Finish() }
 
 // klog workshop judges a program in a second klog process. Starlark bounds neither the time nor the
 // memory of a built-in function, and Go can neither interrupt one nor survive a failed allocation.

@@ -37,7 +37,7 @@ func TestTheWatchdogReportsALackOfMemory_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for name, source := range map[string]string{
 		"little by little":       "all = []\nwhile True:\n  all.append('x' * 1000000)",
-		"in one huge allocation": "s = 'x' * 2000000\ns.replace('x', s)",
+		"in one huge allocation": "s = 'x' * 1000000\ns.replace('x', s)",
 	} {
 		klog := exec.Command("klog", "workshop", "commit", "-", "--format", "json")
 		klog.Stdin = strings.NewReader(source)

@@ -9,15 +9,16 @@ import (
 	"kaenlog/engine/internal/workshop/world"
 )
 
-// explainFailure replays the history that the search has chosen. It names what went wrong, and then
-// the faults.
-func (r *Report) explainFailure(s *search) error {
-	run, err := s.replay(s.shown.faults)
+// explainFailure replays the history that the trial has chosen. It names what went wrong, and then
+// the data and the faults.
+func (r *Report) explainFailure(t *trial) error {
+	run, err := t.shownIn.replay(t.shown.faults)
 	if err != nil {
 		return err
 	}
 	r.Verdict = Fails
 	r.Faults = run.Faults
+	r.IsOtherData = t.shownIn.Name == level.OtherData
 	r.History = shorten(run)
 	r.State = run.State()
 
@@ -36,10 +37,15 @@ func (r *Report) explainFailure(s *search) error {
 			r.Details = []string{problem.Detail}
 		}
 	}
-	r.hintAtMissingCalls(run, s.program)
+	r.hintAtMissingCalls(run, t.program)
+	r.hintAtExit(run)
+	if r.IsOtherData {
+		r.addDetail("This run has other data than the task. {0}",
+			"การรันนี้ใช้ข้อมูลอีกชุด ไม่ใช่ชุดในโจทย์ โดย {0}", run.Setup.DescribeData(r.Language))
+	}
 	r.nameFaults(run.FaultPhrases())
-	if s.shown.severity == level.Strict {
-		r.explainStrictness(s)
+	if t.shown.severity <= level.Strict && len(run.Faults) > 0 {
+		r.explainStrictness(t)
 	}
 	return nil
 }
@@ -59,7 +65,7 @@ func (r *Report) explainStuck(run *world.Run, problem level.Problem) {
 			"It keeps repeating exit() on line {0}, which starts it again. "+
 				"To stop for good, a program must reach its end.",
 			"โปรแกรมวนเรียก exit() ที่บรรทัด {0} ซึ่งทำให้เริ่มใหม่ทุกครั้ง ถ้าจะหยุดจริง ต้องปล่อยให้ทำงานจนจบ", run.ExitLine)
-	case run.Calls >= world.MaxCalls:
+	case run.HasUsedAllCalls():
 		r.addDetail("After {0} calls, it still keeps repeating: {1}.",
 			"เรียกคำสั่งไป {0} ครั้งแล้ว ก็ยังวนเรียก {1}", world.MaxCalls, r.repeatedCalls(run))
 	case run.Stop.LoopLine > 0:
@@ -97,6 +103,17 @@ func (r *Report) hintAtMissingCalls(run *world.Run, p *program.Program) {
 	}
 }
 
+// hintAtExit is for a program that gives up for good during an outage.
+func (r *Report) hintAtExit(run *world.Run) {
+	hasGivenUp := run.Ending == world.Finished || (run.Ending == world.Failed && run.Stop.IsFail)
+	if hasGivenUp && run.IsInOutage() {
+		r.addDetail(
+			"Nothing starts it again after the outage. To give up only for now, call exit(), which "+
+				"restarts the program.",
+			"พอระบบกลับมาก็ไม่มีใครเริ่มโปรแกรมให้ ถ้าจะเลิกแค่ชั่วคราวให้เรียก exit() ซึ่งจะเริ่มโปรแกรมใหม่")
+	}
+}
+
 func (r *Report) nameFaults(phrases []string) {
 	if len(phrases) == 0 {
 		r.addDetail("This happens without any fault.", "เกิดขึ้นได้โดยไม่ต้องมี fault เลย")
@@ -106,14 +123,18 @@ func (r *Report) nameFaults(phrases []string) {
 		len(phrases), strings.Join(phrases, r.Say(", and then ", " จากนั้น ")))
 }
 
-// explainStrictness calls a design valid only if a whole search has found nothing worse.
-func (r *Report) explainStrictness(s *search) {
+// explainStrictness is for a failure that loses no work. It calls a design valid only if whole
+// searches have found nothing worse.
+func (r *Report) explainStrictness(t *trial) {
 	switch {
-	case s.worst > level.Strict:
-		r.addDetail(
-			"With more faults it also fails in another way, which we will show once this is fixed.",
-			"ถ้า fault มากกว่านี้ยังพังแบบอื่นได้อีก ซึ่งจะแสดงให้ดูเมื่อแก้ข้อนี้แล้ว")
-	case !s.isCutShort:
+	case t.worst > level.Strict:
+		r.addDetail("It also fails in another way, which we will show once this is fixed.",
+			"โปรแกรมยังพังแบบอื่นได้อีก ซึ่งจะแสดงให้ดูเมื่อแก้ข้อนี้แล้ว")
+	case t.isCutShort():
+	case t.redoesWork:
+		r.addDetail("No run that we tried loses work, but finished work can be done again.",
+			"ทุกแบบที่เราลองไม่มีงานหาย แต่งานที่เสร็จแล้วอาจโดนทำซ้ำ")
+	default:
 		r.addDetail(
 			"No run that we tried loses work, so this design is valid in Kafka, where records may come "+
 				"again. This level asks for more.",

@@ -15,6 +15,8 @@ const (
 	minRepeats = 2  // of a block, after its first time
 
 	stuckRows = 30 // after the last fault of a history that makes no progress
+
+	routineRows = 30 // at each end of a routine that has no pattern to fold
 )
 
 // Row is an event of a history, or stands for several.
@@ -25,7 +27,7 @@ type Row struct {
 
 // shorten folds the rows of a history that repeat, and cuts off a history that makes no progress.
 func shorten(run *world.Run) []Row {
-	rows := fold(run.Events, run.Language)
+	rows := cutRoutine(fold(run.Events, run.Language), run.Language)
 	if run.Ending != world.Stuck {
 		return rows
 	}
@@ -40,35 +42,61 @@ func shorten(run *world.Run) []Row {
 	return append(rows[:min(end, len(rows))], rest)
 }
 
-func fold(events []world.Event, l narration.Language) (rows []Row) {
-	for next := 0; next < len(events); {
-		period, repeats := findRepeats(events[next:])
-		for i := next; i < next+period; i++ {
-			rows = append(rows, Row{events[i], i})
-		}
-		next += period * (1 + repeats)
-		if repeats == 0 {
-			continue
-		}
-		text := l.Say("The last {0} rows repeat {1} more times.", "{0} แถวล่าสุดซ้ำอีก {1} รอบ",
-			period, repeats)
-		if period == 1 {
-			text = l.Say("This repeats {0} more times.", "เป็นแบบนี้อีก {0} ครั้ง", repeats)
-		}
-		isSecondCopy := rows[len(rows)-1].IsSecondCopy
-		folded := world.Event{Kind: foldEvent, Text: text, IsSecondCopy: isSecondCopy}
-		rows = append(rows, Row{folded, next - 1})
+// fold keeps one copy of each block of rows that repeats. It folds again while that helps, since a
+// loop of retries may itself be in a loop.
+func fold(events []world.Event, l narration.Language) []Row {
+	rows := make([]Row, len(events))
+	for i, e := range events {
+		rows[i] = Row{e, i}
 	}
-	return rows
+	for {
+		folded := foldOnce(rows, l)
+		if len(folded) == len(rows) {
+			return rows
+		}
+		rows = folded
+	}
 }
 
-// findRepeats returns the length of the shortest block that repeats at the start of the events, and
+func foldOnce(rows []Row, l narration.Language) (folded []Row) {
+	for len(rows) > 0 {
+		period, repeats := findRepeats(rows)
+		end := period * (1 + repeats)
+		folded = append(folded, rows[:period]...)
+		if repeats > 0 {
+			folded = append(folded, foldRow(rows[:end], period, l))
+		}
+		rows = rows[end:]
+	}
+	return folded
+}
+
+// foldRow stands for all but the first of some blocks.
+func foldRow(blocks []Row, period int, l narration.Language) Row {
+	repeats := len(blocks)/period - 1
+	text := l.Say("The last {0} rows repeat {1} more times", "{0} แถวล่าสุดซ้ำอีก {1} รอบ",
+		period, repeats)
+	if period == 1 {
+		text = l.Say("This repeats {0} more times", "เป็นแบบนี้อีก {0} ครั้ง", repeats)
+	}
+	hasSameText := func(a, b Row) bool { return a.Text == b.Text }
+	if slices.EqualFunc(blocks[period:], blocks[:len(blocks)-period], hasSameText) {
+		text += l.Say(".", "")
+	} else {
+		text += l.Say(", with other values.", " โดยค่าเปลี่ยนไป")
+	}
+	first, last := blocks[period], blocks[len(blocks)-1]
+	return Row{world.Event{Kind: foldEvent, Text: text, IsSecondCopy: last.IsSecondCopy,
+		IsRoutine: first.IsRoutine}, last.last}
+}
+
+// findRepeats returns the length of the shortest block that repeats at the start of the rows, and
 // how often it does. Without one, it returns 1 and 0.
-func findRepeats(events []world.Event) (period, repeats int) {
-	for period := 1; period <= min(maxPeriod, len(events)); period++ {
+func findRepeats(rows []Row) (period, repeats int) {
+	for period := 1; period <= min(maxPeriod, len(rows)); period++ {
 		repeats := 0
-		for block := range slices.Chunk(events[period:], period) {
-			if !slices.Equal(block, events[:period]) {
+		for block := range slices.Chunk(rows[period:], period) {
+			if !slices.EqualFunc(block, rows[:period], Row.repeats) {
 				break
 			}
 			repeats++
@@ -78,4 +106,36 @@ func findRepeats(events []world.Event) (period, repeats int) {
 		}
 	}
 	return 1, 0
+}
+
+// repeats reports whether a row says nothing new. In a routine, it may have other values than the
+// earlier row, as long as it acts on the same order or commit.
+func (r Row) repeats(earlier Row) bool {
+	e := r.Event
+	endsAlike := (e.Result == "") == (earlier.Result == "") // a run's last poll does not return
+	if e.IsRoutine && e.Kind != world.NoteEvent && endsAlike {
+		e.Text, e.Result = earlier.Text, earlier.Result
+	}
+	e.IsRoutine = earlier.IsRoutine
+	return e == earlier.Event
+}
+
+// cutRoutine leaves out the middle of a routine that is still long after folding.
+func cutRoutine(rows []Row, l narration.Language) []Row {
+	start := slices.IndexFunc(rows, func(r Row) bool { return r.IsRoutine })
+	if start < 0 {
+		return rows
+	}
+	end := start
+	for end < len(rows) && rows[end].IsRoutine {
+		end++
+	}
+	from, to := start+routineRows, end-routineRows
+	if to-from < routineRows {
+		return rows
+	}
+	text := l.Say("It goes on like this, and {0} rows are left out.",
+		"เป็นแบบนี้ต่อไปอีก ตรงนี้ข้ามไป {0} แถว", rows[to-1].last-rows[from-1].last)
+	middle := Row{world.Event{Kind: foldEvent, Text: text}, rows[to-1].last}
+	return slices.Replace(rows, from, to, middle)
 }

@@ -1,5 +1,6 @@
 // Package workshop judges a learner's program. It plays the program under every placement of a
-// level's faults, and reports the simplest history that misses the goal.
+// level's faults, then through a long outage, and then on other data. It reports the simplest
+// history that misses the goal.
 //
 //	program   compiles and runs Starlark, and explains its errors
 //	world     plays one history: the calls, the services and the faults
@@ -30,7 +31,7 @@ const (
 	Unfinished Verdict = "unfinished"
 )
 
-// MaxHistories is the most histories that are played for one program.
+// MaxHistories is the most histories that are played in one search.
 const MaxHistories = 50_000
 
 // Options are those of Judge. The zero value judges in English on one goroutine.
@@ -38,7 +39,9 @@ type Options struct {
 	narration.Language
 	Workers int
 
-	maxHistories int // replaces MaxHistories in tests
+	// For tests.
+	maxHistories    int // replaces MaxHistories
+	triesEveryCrash bool
 }
 
 // Report is a verdict with its explanation.
@@ -49,49 +52,53 @@ type Report struct {
 	Headline  string
 	Details   []string
 	Line      int // of an error in the program, or 0
-	Histories int // that were searched
+	Histories int // of all searches together
 
 	// Only if the program fails.
-	Faults  []world.Fault
-	History []Row
-	State   []string
+	Faults      []world.Fault
+	IsOtherData bool
+	History     []Row
+	State       []string
 }
 
 // Judge tries to break a program.
 func Judge(lv *level.Level, source []byte, o Options) *Report {
-	p, invalid := compile(lv, source, o.Language)
+	e, invalid := compile(lv, source, o.Language)
 	if invalid != nil {
 		return invalid
 	}
-	s := newSearch(p, cmp.Or(o.maxHistories, MaxHistories))
-	s.run(max(o.Workers, 1))
-	return s.report()
+	t := newTrial(e, cmp.Or(o.maxHistories, MaxHistories))
+	for _, s := range t.searches {
+		s.Setup.ListsEveryCrash = o.triesEveryCrash
+	}
+	t.run(max(o.Workers, 1))
+	return t.report()
 }
 
-// compile returns a player for a program, or the report that says why it cannot run.
-func compile(lv *level.Level, source []byte, l narration.Language) (player, *Report) {
+// compile returns the entry for a program, or the report that says why it cannot run.
+func compile(lv *level.Level, source []byte, l narration.Language) (entry, *Report) {
 	p, mistake := program.Compile(source, lv.Setup.Scope(), l)
 	if mistake != nil {
 		r := &Report{Language: l, Level: lv}
 		r.explainInvalid(mistake)
-		return player{}, r
+		return entry{}, r
 	}
-	return player{level: lv, program: p}, nil
+	return entry{level: lv, program: p}, nil
 }
 
-// report explains a search that has ended.
-func (s *search) report() *Report {
-	r := &Report{Language: s.program.Language, Level: s.level, Histories: s.played}
-	err := s.err
+// report explains a trial that has ended.
+func (t *trial) report() *Report {
+	r := &Report{Language: t.program.Language, Level: t.level, Histories: t.played()}
+	err := t.err
 	switch {
 	case err != nil:
-	case s.shown.severity != level.None:
-		err = r.explainFailure(s)
-	case s.isCutShort:
+	case t.shown.severity != level.None:
+		err = r.explainFailure(t)
+	case t.isCutShort():
 		r.explainUnfinished(r.Say(
 			"The program makes so many calls that the search stopped after {0} histories. "+
 				"None of those broke it.",
-			"โปรแกรมเรียกคำสั่งมากจนการค้นหาต้องหยุดหลังลองไป {0} แบบ ซึ่งยังไม่มีแบบไหนทำให้พัง", s.played))
+			"โปรแกรมเรียกคำสั่งมากจนการค้นหาต้องหยุดหลังลองไป {0} แบบ ซึ่งยังไม่มีแบบไหนทำให้พัง", r.Histories))
 	default:
 		r.explainHolds()
 	}
@@ -133,9 +140,17 @@ func (r *Report) explainInvalid(mistake *program.Error) {
 func (r *Report) explainHolds() {
 	r.Verdict = Holds
 	r.Headline = r.Say("We could not break it.", "เรายังหาทางทำให้พังไม่เจอ")
-	r.addDetail("We tried {0} runs: every placement of up to {1:fault}, with this level's data.",
-		"เราลองไป {0} แบบ ครบทุกตำแหน่งของ fault ไม่เกิน {1} ครั้ง กับข้อมูลของด่านนี้",
-		r.Histories, r.Level.MaxFaults)
-	r.addDetail("More faults or other data might still break it.",
-		"ถ้า fault มากกว่านี้ หรือข้อมูลต่างไป ก็อาจยังพังได้")
+	outage := ""
+	if r.Level.HasOutages() {
+		outage = r.Say(" a long outage from each send or charge on,",
+			" ลองให้ระบบล่มนานตั้งแต่การ send หรือ charge แต่ละครั้ง")
+	}
+	r.addDetail(
+		"We tried {0} runs: every placement of up to {1:fault} with the task's data,{2} and other data "+
+			"with up to 1 fault.",
+		"เราลองไป {0} แบบ คือวาง fault ไม่เกิน {1} ครั้งครบทุกตำแหน่งกับข้อมูลในโจทย์{2} "+
+			"และลองข้อมูลอีกชุดกับ fault ไม่เกิน 1 ครั้ง",
+		r.Histories, r.Level.MaxFaults, outage)
+	r.addDetail("More faults, or data that we did not try, might still break it.",
+		"ถ้า fault มากกว่านี้ หรือเจอข้อมูลที่เราไม่ได้ลอง ก็อาจยังพังได้")
 }

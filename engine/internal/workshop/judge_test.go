@@ -8,7 +8,6 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/workshop/level"
 	"kaenlog/engine/internal/workshop/program"
-	"kaenlog/engine/internal/workshop/world"
 )
 
 func TestTheNumberOfWorkersChangesNoByte(t *testing.T) {
@@ -29,20 +28,28 @@ func TestTheNumberOfWorkersChangesNoByte(t *testing.T) {
 func TestASearchThatIsCutShortClaimsNothing(t *testing.T) {
 	lv := level.Find("commit")
 	solution := programsOf(t, lv.Name).Files[0].Data
-	needed := Judge(lv, solution, Options{}).Histories
-	for limit, want := range map[int]Verdict{1: Unfinished, needed - 1: Unfinished, needed: Holds} {
+	e, _ := compile(lv, solution, languages[0])
+	whole := newTrial(e, MaxHistories)
+	whole.run(1)
+	first, other := whole.searches[0].played, whole.searches[1].played
+	for limit, want := range map[int]Verdict{1: Unfinished, first - 1: Unfinished, first: Holds} {
 		r := Judge(lv, solution, Options{maxHistories: limit})
-		if r.Verdict != want || r.Histories != limit {
+		if r.Verdict != want || r.Histories != limit+min(limit, other) {
 			t.Errorf("with a limit of %d: %s after %d histories", limit, r.Verdict, r.Histories)
 		}
 	}
 
-	offByOne := strings.Replace(string(solution), " + 1", "", 1)
+	eachPoll := []byte(programNamed(t, lv, "fails1.commits-each-poll"))
 	for limit, isCalledValid := range map[int]bool{20: false, MaxHistories: true} {
-		r := Judge(lv, []byte(offByOne), Options{maxHistories: limit})
-		if r.Verdict != Fails || strings.Contains(r.Text(), "valid in Kafka") != isCalledValid {
+		r := Judge(lv, eachPoll, Options{maxHistories: limit})
+		if r.Verdict != Fails || strings.Contains(r.Text(), "No run") != isCalledValid {
 			t.Errorf("with a limit of %d:\n%s", limit, r.Text())
 		}
+	}
+
+	twoPolls := []byte(programNamed(t, lv, "fails0.two-polls-only"))
+	if r := Judge(lv, twoPolls, Options{maxHistories: 2}); r.Verdict != Fails || !r.IsOtherData {
+		t.Errorf("a search that is cut short keeps the next from running:\n%s", r.Text())
 	}
 }
 
@@ -79,20 +86,6 @@ func TestAPanicInTheInterpreterLeavesTheSearchUnfinished(t *testing.T) {
 	r := Judge(level.Find("commit"), []byte(`"a b".rsplit(None, 1 << 60)`), Options{})
 	if r.Verdict != Unfinished {
 		t.Error(r.Text())
-	}
-}
-
-func TestFoldingKeepsOneCopyAndCountsTheOthers(t *testing.T) {
-	var events []world.Event
-	for _, letter := range "xaaybcbcbcbzzzz" {
-		events = append(events, world.Event{Text: string(letter)})
-	}
-	got := ""
-	for _, row := range fold(events, languages[0]) {
-		got += row.Text
-	}
-	if want := "xaaybcThe last 2 rows repeat 2 more times.bzThis repeats 3 more times."; got != want {
-		t.Errorf("got %q", got)
 	}
 }
 

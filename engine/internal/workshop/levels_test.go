@@ -16,7 +16,8 @@ import (
 var languages = []narration.Language{{}, {Thai: true}}
 
 // programsOf reads a level's test programs. Each is named VERDICT.NAME, where VERDICT is "holds",
-// or "fails" and the fewest faults that break it. The first is the solution.
+// or "fails" and the fewest faults that break it. The first is the solution. The programs are
+// model-labelled.
 func programsOf(t testing.TB, name string) *txtar.Archive {
 	t.Helper()
 	archive, err := txtar.ParseFile("testdata/" + name + ".txtar")

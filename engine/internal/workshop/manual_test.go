@@ -16,7 +16,7 @@ func TestManualTables(t *testing.T) {
 	var all world.Setup
 	for _, lv := range level.All() {
 		var kinds []string
-		for _, kind := range lv.Setup.Faults {
+		for _, kind := range lv.FaultKinds() {
 			kinds = append(kinds, string(kind))
 			if !slices.Contains(all.Faults, kind) {
 				all.Faults = append(all.Faults, kind)
@@ -24,7 +24,8 @@ func TestManualTables(t *testing.T) {
 				faults.Add(doctable.Code(string(kind)), strings.ToUpper(rule[:1])+rule[1:])
 			}
 		}
-		levels.Add(doctable.Code(lv.Name), lv.WholeGoal(languages[0]), doctable.Code(kinds...))
+		goal := strings.TrimSpace(lv.Goal[0] + " " + lv.Proviso[0])
+		levels.Add(doctable.Code(lv.Name), goal, doctable.Code(kinds...))
 	}
 	doctable.Check(t, "workshop.md", "levels", levels.String())
 	doctable.Check(t, "workshop.md", "faults", faults.String())

@@ -16,12 +16,12 @@ const (
 	tasksPerWorker   = 4
 )
 
-// PageSearch is a search that the page drives in rounds. The page has each round's tasks played by
+// PageSearch is a trial that the page drives in rounds. The page has each round's tasks played by
 // PlayTask on any of its workers, and brings their results back.
 type PageSearch struct {
-	search *search
-	round  []history
-	like   []placedFault
+	trial *trial
+	round []history
+	like  placement
 }
 
 // Start begins a search, and answers as Continue does.
@@ -30,15 +30,15 @@ type PageSearch struct {
 func (p *PageSearch) Start(lv *level.Level, source []byte, l narration.Language,
 	like string) (jsonenc.Object, error) {
 	*p = PageSearch{}
-	placement, err := decodePlacement(like)
+	earlier, err := decodePlacement(like)
 	if err != nil {
 		return nil, err
 	}
-	player, invalid := compile(lv, source, l)
+	e, invalid := compile(lv, source, l)
 	if invalid != nil {
 		return jsonenc.Object{"report", invalid.JSON()}, nil
 	}
-	*p = PageSearch{search: newSearch(player, MaxHistories), like: placement}
+	*p = PageSearch{trial: newTrial(e, MaxHistories), like: earlier}
 	return p.nextRound(1)
 }
 
@@ -52,55 +52,60 @@ func (p *PageSearch) Continue(results string, workers int) (jsonenc.Object, erro
 	if err != nil {
 		return nil, err
 	}
-	p.search.record(outcomes)
+	p.trial.record(outcomes)
 	return p.nextRound(max(workers, 1))
 }
 
 func (p *PageSearch) nextRound(workers int) (jsonenc.Object, error) {
-	s := p.search
-	if s.hasEnded() {
+	if p.trial.hasEnded {
 		p.round = nil
-		return s.pageReport(p.like)
+		return p.trial.pageReport(p.like)
 	}
-	p.round = s.upcoming(workers * tasksPerWorker * historiesPerTask)
+	s := p.trial.current()
+	taskSize := historiesPerTask
+	if s.Name == level.LongOutage { // one of those is as long as a hundred others
+		taskSize = 1
+	}
+	p.round = s.upcoming(workers * tasksPerWorker * taskSize)
 	var tasks []string
-	for histories := range slices.Chunk(p.round, historiesPerTask) {
-		tasks = append(tasks, encodeTask(histories))
+	for histories := range slices.Chunk(p.round, taskSize) {
+		tasks = append(tasks, encodeTask(s.Name, histories))
 	}
-	progress := jsonenc.Object{"faults", len(p.round[0]), "done", s.done, "total", len(s.current)}
+	progress := jsonenc.Object{"search", string(s.Name), "faults", len(p.round[0]),
+		"done", s.done, "total", len(s.current)}
 	return jsonenc.Object{"tasks", tasks, "progress", progress}, nil
 }
 
 // PlayTask returns the "result" of one task.
 func PlayTask(lv *level.Level, source []byte, l narration.Language,
 	task string) (jsonenc.Object, error) {
-	p, invalid := compile(lv, source, l)
+	e, invalid := compile(lv, source, l)
 	if invalid != nil {
 		return nil, errors.New(invalid.Headline)
 	}
-	result, err := p.playTask(task)
+	result, err := e.playTask(task)
 	return jsonenc.Object{"result", result}, err
 }
 
 // pageReport returns the command's JSON as "report". A failure adds its history as "run". A program
 // that holds adds its history without a fault as "run", and one with faults as "survival".
-func (s *search) pageReport(like []placedFault) (jsonenc.Object, error) {
-	report := s.report()
+func (t *trial) pageReport(like placement) (jsonenc.Object, error) {
+	report := t.report()
 	answer := jsonenc.Object{"report", report.JSON()}
-	if report.Verdict != Holds && report.Verdict != Fails {
-		return answer, nil
+	switch report.Verdict {
+	case Fails:
+		run, err := t.shownIn.pictured(report.Faults)
+		return append(answer, "run", run), err
+	case Holds:
+		run, runErr := t.searches[0].pictured(nil)
+		survival, survivalErr := t.survival(like)
+		answer = append(answer, "run", run)
+		if survival != nil {
+			answer = append(answer, "survival", survival)
+		}
+		return answer, errors.Join(runErr, survivalErr)
 	}
-	run, err := s.pictured(report.Faults)
-	answer = append(answer, "run", run)
-	if err != nil || report.Verdict == Fails {
-		return answer, err
-	}
-	faults, err := s.historyLike(like)
-	if err != nil || len(faults) == 0 {
-		return answer, err
-	}
-	survival, err := s.pictured(faults)
-	return append(answer, "survival", survival), err
+	return answer, nil
 }
 
 // PageCatalogue returns all that the levels' pages show before an engine has loaded.
@@ -123,23 +128,23 @@ func PageCatalogue(l narration.Language) (jsonenc.Object, error) {
 
 // describe adds the debrief and the starting program's runs to a level's task.
 func describe(lv *level.Level, l narration.Language) (jsonenc.Object, error) {
-	p, invalid := compile(lv, []byte(lv.Start), l)
+	e, invalid := compile(lv, []byte(lv.Start), l)
 	if invalid != nil {
 		return nil, errors.New(invalid.Headline)
 	}
-	s := newSearch(p, MaxHistories)
-	s.run(1)
-	verdict, verdictErr := s.pageReport(nil)
-	opening, openingErr := p.pictured(nil)
+	t := newTrial(e, MaxHistories)
+	t.run(1)
+	verdict, verdictErr := t.pageReport(placement{})
+	opening, openingErr := t.searches[0].pictured(nil)
 	task := Task{Language: l, Level: lv}
 	return jsonenc.Object{
 		"task", task.JSON(),
 		"orderRules", task.orderRules(),
 		"languageRule", task.languageRule(),
 		"goal", l.Format(lv.Goal),
-		"proviso", l.Format(lv.Proviso),
+		"proviso", task.proviso(),
 		"lesson", l.Format(lv.Lesson),
-		"atWork", l.Format(lv.AtWork),
+		"atWork", lv.AtWorkParagraphs(l),
 		"opening", opening,
 		"verdict", verdict,
 	}, errors.Join(verdictErr, openingErr)

@@ -23,6 +23,7 @@ type pageRun struct {
 	Cards     []pageCard
 	Rows      []pageRow
 	Faults    []string
+	OtherData bool
 	Placement string
 }
 
@@ -120,6 +121,9 @@ func programNamed(t *testing.T, lv *level.Level, name string) string {
 			return string(file.Data)
 		}
 	}
+	if name != "start" {
+		t.Fatalf("%s has no program %s", lv.Name, name)
+	}
 	return lv.Start
 }
 
@@ -146,7 +150,7 @@ func TestTheRowsThatDoTheDamageAreMarked(t *testing.T) {
 
 func TestThePageGetsTheCommandsReport(t *testing.T) {
 	lv := level.Find("commit")
-	sources := []string{"x = db is None", `"a b".rsplit(None, 1 << 60)`, "exit()", "1 // 0"}
+	sources := []string{"x = db is db", `"a b".rsplit(None, 1 << 60)`, "exit()", "1 // 0"}
 	for _, file := range programsOf(t, lv.Name).Files {
 		sources = append(sources, string(file.Data))
 	}
@@ -154,6 +158,17 @@ func TestThePageGetsTheCommandsReport(t *testing.T) {
 		want := jsonenc.Append(nil, Judge(lv, []byte(source), Options{}).JSON())
 		if got := judgeInPage(t, lv, source, "", i%4).Report; string(got) != string(want) {
 			t.Errorf("%q: got %s\nwant %s", source, got, want)
+		}
+	}
+}
+
+func TestThePageGetsTheCommandsReportInEachSearch_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	lv := level.Find("dead-letter")
+	for _, file := range programsOf(t, lv.Name).Files {
+		want := jsonenc.Append(nil, Judge(lv, file.Data, Options{Workers: 2}).JSON())
+		if got := judgeInPage(t, lv, string(file.Data), "", 2).Report; string(got) != string(want) {
+			t.Errorf("%s: got %s\nwant %s", file.Name, got, want)
 		}
 	}
 }
@@ -185,6 +200,11 @@ func TestThePictureFollowsTheHistory(t *testing.T) {
 			"frozen position 3 running position 3"},
 		{"payment", "start", "twice", "bank", "charged [#17]! [#17 again]! [#12] [#14]"},
 		{"outbox", "start", "crashes", "shop", "new orders [#12] [#14] confirmed"},
+
+		{"parallel", "fails0.sees-gaps-only-inside-a-poll", "should be 8", "broker",
+			"topic orders [#35] [#8] [#41] [marker] [#26] [#3] [#19] [#50] committed 3"},
+		{"dedup", "fails0.one-counter-for-all-producers", "Refuses", "producers",
+			"[seq 0 acked at 0] [seq 0 acked at 3] [seq 1 no ack] [seq 3 no ack] [seq 3 no ack]"},
 	} {
 		lv := level.Find(c.level)
 		run := judgeInPage(t, lv, programNamed(t, lv, c.program), "", 1).Run
@@ -202,7 +222,7 @@ func TestAProgramThatFillsTheServicesGetsASmallPicture(t *testing.T) {
 		run := judgeInPage(t, level.Find(name), source, "", 1).Run
 		for _, row := range run.Rows {
 			for _, card := range row.Cards {
-				if len(card.String()) > 5000 || strings.Count(card.String(), "[") > 8 {
+				if len(card.String()) > 7000 || strings.Count(card.String(), "[") > 8 {
 					t.Fatalf("%s: %s", name, card)
 				}
 			}
@@ -214,7 +234,7 @@ func TestASolutionSurvivesTheFaultsThatBrokeTheStart_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	kindsOf := func(run *pageRun) (kinds []string) {
 		placement, _ := decodePlacement(run.Placement)
-		for _, fault := range placement {
+		for _, fault := range placement.faults {
 			kinds = append(kinds, string(fault.Kind))
 		}
 		return kinds
@@ -232,18 +252,47 @@ func TestASolutionSurvivesTheFaultsThatBrokeTheStart_CI(t *testing.T) {
 	}
 }
 
+func TestARepairedProgramSurvivesInTheSearchThatBrokeIt(t *testing.T) {
+	for _, c := range []struct {
+		level, wrong, fault string
+		isOtherData         bool
+	}{
+		{"dead-letter", "fails1.gives-up-after-25", "a long outage that begins on line 4", false},
+		{"dead-letter", "fails1.newest-reject-first", "a crash just before the call on line 4", true},
+	} {
+		lv := level.Find(c.level)
+		failure := judgeInPage(t, lv, programNamed(t, lv, c.wrong), "", 1).Run
+		run := judgeInPage(t, lv, programNamed(t, lv, "holds.solution"), failure.Placement, 1).Survival
+		if !slices.Equal(run.Faults, []string{c.fault}) || run.OtherData != c.isOtherData ||
+			len(run.Rows) > 40 {
+			t.Errorf("%s: %d rows, %q, other data: %v", c.wrong, len(run.Rows), run.Faults, run.OtherData)
+		}
+	}
+}
+
+func TestASurvivalCrashesAtTheSameCallEvenIfTheSearchSkipsThat(t *testing.T) {
+	lv := level.Find("points")
+	failure := judgeInPage(t, lv, lv.Start, "", 1).Run
+	run := judgeInPage(t, lv, programNamed(t, lv, "holds.solution"), failure.Placement, 1).Survival
+	const call = "@db.add"
+	if !strings.HasSuffix(failure.Placement, call) || !strings.HasSuffix(run.Placement, call) {
+		t.Errorf("%s broke the start, and it survives %s", failure.Placement, run.Placement)
+	}
+}
+
 func TestAWrongMessageFromThePageIsAnError(t *testing.T) {
 	lv := level.Find("commit")
 	var search PageSearch
-	_, unstarted := search.Continue("0:", 1)
-	_, placement := search.Start(lv, []byte(lv.Start), languages[0], "crash")
-	_, task := PlayTask(lv, []byte(lv.Start), languages[0], "crash x 0")
+	_, unstarted := search.Continue("0:false:", 1)
+	_, placement := search.Start(lv, []byte(lv.Start), languages[0], "task-data:crash")
+	_, task := PlayTask(lv, []byte(lv.Start), languages[0], "task-data\ncrash x 0")
+	_, name := PlayTask(lv, []byte(lv.Start), languages[0], "long-outage\n")
 	if _, err := search.Start(lv, []byte(lv.Start), languages[0], ""); err != nil {
 		t.Fatal(err)
 	}
-	_, count := search.Continue("0:\n0:", 1)
+	_, count := search.Continue("0:false:\n0:false:", 1)
 	_, outcome := search.Continue("x", 1)
-	for i, err := range []error{unstarted, placement, task, count, outcome} {
+	for i, err := range []error{unstarted, placement, task, name, count, outcome} {
 		if err == nil {
 			t.Errorf("message %d was accepted", i)
 		}

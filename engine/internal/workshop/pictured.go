@@ -30,12 +30,12 @@ func (p player) pictured(faults history) (jsonenc.Object, error) {
 	for _, row := range rows {
 		indexes = append(indexes, row.last)
 	}
-	snapshots, err := world.Snapshots(&p.level.Setup, p.program, faults, indexes)
+	snapshots, err := world.Snapshots(&p.Setup, p.program, faults, indexes)
 	if err != nil {
 		return nil, err
 	}
 
-	painter := picture.Painter{Language: run.Language, Setup: &p.level.Setup, File: &run.File,
+	painter := picture.Painter{Language: run.Language, Setup: &p.Setup, File: &run.File,
 		ShowsCustomers: p.level.ShowsCustomers}
 	var shown cardTracker
 	start := shown.changes(painter.Cards(snapshots[-1]))
@@ -53,7 +53,8 @@ func (p player) pictured(faults history) (jsonenc.Object, error) {
 		"cards", start,
 		"rows", list,
 		"faults", run.FaultPhrases(),
-		"placement", encodePlacement(placementOf(run)),
+		"otherData", p.Name == level.OtherData,
+		"placement", encodePlacement(p.placementOf(run)),
 	}, nil
 }
 
@@ -79,50 +80,4 @@ func (t *cardTracker) changes(cards []jsonenc.Object) jsonenc.List {
 		}
 	}
 	return changed
-}
-
-// placedFault is a fault with the name of the call at which it has struck.
-type placedFault struct {
-	world.Fault
-	callName string
-}
-
-func placementOf(run *world.Run) (placement []placedFault) {
-	for _, e := range run.Events {
-		if e.Kind == world.FaultEvent {
-			placement = append(placement, placedFault{run.Faults[len(placement)], e.Call})
-		}
-	}
-	return placement
-}
-
-// historyLike returns the history of this program that is nearest to one of another program. It
-// leaves out a fault whose kind cannot strike.
-func (p player) historyLike(placement []placedFault) (faults history, _ error) {
-	for _, wanted := range placement[:min(len(placement), p.level.MaxFaults)] {
-		run, err := p.replay(faults)
-		if err != nil {
-			return nil, err
-		}
-		var candidates []placedFault
-		for i, fault := range run.Next {
-			if fault.Kind == wanted.Kind {
-				candidates = append(candidates, placedFault{fault, run.NextCalls[i]})
-			}
-		}
-		if len(candidates) > 0 {
-			nearest := slices.MinFunc(candidates, func(a, b placedFault) int {
-				return slices.Compare(a.distanceTo(wanted), b.distanceTo(wanted))
-			})
-			faults = append(faults, nearest.Fault)
-		}
-	}
-	return faults, nil
-}
-
-// distanceTo lists the differences between two faults, the most important first.
-func (f placedFault) distanceTo(other placedFault) []int {
-	distance := func(a, b int) int { return max(a-b, b-a) }
-	isOtherCall := distance(cmp.Compare(f.callName, other.callName), 0)
-	return []int{isOtherCall, distance(f.Variant, other.Variant), distance(f.Call, other.Call)}
 }

@@ -51,7 +51,8 @@ func (r *Report) historyLines() []string {
 }
 
 func (r *Report) debriefLines() (lines []string) {
-	for _, paragraph := range []string{r.Format(r.Level.Lesson), r.Format(r.Level.AtWork)} {
+	paragraphs := append([]string{r.Format(r.Level.Lesson)}, r.Level.AtWorkParagraphs(r.Language)...)
+	for _, paragraph := range paragraphs {
 		lines = append(lines, "")
 		lines = append(lines, wrap(paragraph, "")...)
 	}
@@ -87,6 +88,7 @@ func (r *Report) JSON() jsonenc.Object {
 		"maxFaults", r.Level.MaxFaults,
 		"faults", len(r.Faults),
 		"faultKinds", kinds,
+		"otherData", r.IsOtherData,
 		"history", rows,
 		"state", r.State,
 		"text", r.Text(),

@@ -15,10 +15,11 @@ import (
 // them on without reading them.
 //
 //	history    faults with commas between them; a fault is "KIND CALL VARIANT"
-//	task       a line for each history
-//	result     a line for each outcome: "SEVERITY:HISTORY", where that history lists the faults that
-//	           could strike next; or "!" and an error
-//	placement  like a history, with the call's name after each fault: "crash 4 0@db.add"
+//	task       a line with the search's name, and one for each history
+//	result     a line for each outcome: "SEVERITY:REDOES_WORK:HISTORY", where that history lists the
+//	           faults that could strike next; or "!" and an error
+//	placement  the search's name, and a history with the call's name after each fault:
+//	           "task-data:crash 4 0@db.add"; or "" if there is no fault
 
 func encodeHistory(faults history) string {
 	var texts []string
@@ -53,8 +54,8 @@ func decodeFault(text string) (world.Fault, error) {
 	return world.Fault{Kind: world.FaultKind(kind), Call: call, Variant: variant}, nil
 }
 
-func encodeTask(histories []history) string {
-	var lines []string
+func encodeTask(name level.SearchName, histories []history) string {
+	lines := []string{string(name)}
 	for _, faults := range histories {
 		lines = append(lines, encodeHistory(faults))
 	}
@@ -62,9 +63,14 @@ func encodeTask(histories []history) string {
 }
 
 // playTask returns a task's result.
-func (p player) playTask(task string) (string, error) {
+func (e entry) playTask(task string) (string, error) {
+	name, histories, _ := strings.Cut(task, "\n")
+	p, err := e.playerOf(level.SearchName(name))
+	if err != nil {
+		return "", err
+	}
 	var lines []string
-	for line := range strings.SplitSeq(task, "\n") {
+	for line := range strings.SplitSeq(histories, "\n") {
 		faults, err := decodeHistory(line)
 		if err != nil {
 			return "", err
@@ -78,7 +84,7 @@ func encodeOutcome(o outcome) string {
 	if o.err != nil {
 		return "!" + program.Printable(o.err.Error())
 	}
-	return fmt.Sprintf("%d:%s", o.severity, encodeHistory(o.next))
+	return fmt.Sprintf("%d:%t:%s", o.severity, o.redoesWork, encodeHistory(o.next))
 }
 
 // decodeResults takes the results of some tasks, joined by line breaks.
@@ -102,33 +108,41 @@ func decodeOutcome(line string) (outcome, error) {
 	if message, hasFailed := strings.CutPrefix(line, "!"); hasFailed {
 		return outcome{err: errors.New(message)}, nil
 	}
-	severityText, faults, _ := strings.Cut(line, ":")
-	severity, err := strconv.Atoi(severityText)
-	if err != nil {
+	severityText, rest, _ := strings.Cut(line, ":")
+	redoesText, faults, _ := strings.Cut(rest, ":")
+	severity, severityErr := strconv.Atoi(severityText)
+	redoesWork, redoesErr := strconv.ParseBool(redoesText)
+	if severityErr != nil || redoesErr != nil {
 		return outcome{}, fmt.Errorf("invalid outcome %q", line)
 	}
 	next, err := decodeHistory(faults)
-	return outcome{severity: level.Severity(severity), next: next}, err
+	return outcome{severity: level.Severity(severity), redoesWork: redoesWork, next: next}, err
 }
 
-func encodePlacement(placement []placedFault) string {
+func encodePlacement(p placement) string {
+	if len(p.faults) == 0 {
+		return ""
+	}
 	var texts []string
-	for _, f := range placement {
+	for _, f := range p.faults {
 		texts = append(texts, encodeHistory(history{f.Fault})+"@"+f.callName)
 	}
-	return strings.Join(texts, ",")
+	return string(p.search) + ":" + strings.Join(texts, ",")
 }
 
-func decodePlacement(text string) (placement []placedFault, _ error) {
-	for each := range strings.SplitSeq(text, ",") {
-		fault, callName, _ := strings.Cut(each, "@")
-		faults, err := decodeHistory(fault)
-		if err != nil {
-			return nil, err
-		}
-		for _, f := range faults {
-			placement = append(placement, placedFault{f, callName})
-		}
+func decodePlacement(text string) (p placement, _ error) {
+	if text == "" {
+		return placement{}, nil
 	}
-	return placement, nil
+	name, faults, _ := strings.Cut(text, ":")
+	p.search = level.SearchName(name)
+	for each := range strings.SplitSeq(faults, ",") {
+		faultText, callName, _ := strings.Cut(each, "@")
+		fault, err := decodeFault(faultText)
+		if err != nil {
+			return placement{}, err
+		}
+		p.faults = append(p.faults, placedFault{fault, callName})
+	}
+	return p, nil
 }

@@ -24,7 +24,9 @@ type Level struct {
 	OrderRules    []string
 	LanguageRule  string
 
-	Lesson, AtWork string // the debrief
+	// The debrief.
+	Lesson string
+	AtWork []string // paragraphs
 
 	// The starting program's run without a fault, and its verdict, as the page's script reads them.
 	Opening, Verdict json.RawMessage

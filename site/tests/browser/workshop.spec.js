@@ -68,7 +68,7 @@ test.describe("on a phone", () => {
 
 test("an edit makes the verdict stale, and an error marks its line", async ({ page, site }) => {
   const { editor, judge, t, verdict } = await openLevel(page, site.url + PRODUCE);
-  await judge("x = 1\nif x is None: pass\n", "invalid");
+  await judge("x = 1\nif x is 1: pass\n", "invalid");
   await expect(page.locator(".program-editor")).toContainText("==");
   await editor.pressSequentially("#");
   await expect(verdict).toContainText(t("workshop.stale"));
@@ -112,6 +112,45 @@ test("what a program writes stays text", async ({ page, site }) => {
   await expect(verdict.locator("svg text", { hasText: markup }).first()).toBeVisible();
   await expect(page.locator("klog-workshop u")).toHaveCount(0);
 });
+
+test("a failure on other data draws that data", async ({ page, site }) => {
+  const { judge, verdict } = await openLevel(page, `${site.url}en/workshop-recovery.html`);
+  await judge(solutionOf("recovery").replace("end + 61 <=", "end + 61 <"), "fails");
+  await expect(verdict).toContainText("other data");
+  const card = verdict.locator("[data-card=file]");
+  await expect(card.locator("[data-pos]")).toHaveCount(4 * 6 - 1); // the last batch has no records
+  const bottomOf = async (locator) => locator.boundingBox().then(({ y, height }) => y + height);
+  expect(await bottomOf(card.locator("[data-pos]").last()))
+    .toBeLessThan(await bottomOf(card.locator("rect").first()));
+});
+
+test("a saved program that a stricter judge breaks is kept, and its level stays solved",
+  async ({ page, site }) => {
+    const url = `${site.url}en/workshop-payment.html`;
+    const solution = solutionOf("payment");
+    const givesUp = solution.replace(/while not (.*):\n.*/,
+      "for _ in range(100):\n            if $1: break");
+    const { button, editor, expectVerdict, judge, t, verdict } = await openLevel(page, url);
+    await judge(solution, "holds");
+    await page.evaluate(([from, to]) => { // as if the last release had passed the other program
+      for (const [key, value] of Object.entries(localStorage)) {
+        if (value === from) localStorage.setItem(key, to);
+      }
+    }, [solution, givesUp]);
+
+    await page.reload();
+    await expect(editor).toHaveValue(givesUp);
+    await button("workshop.judge").click();
+    await expectVerdict("fails");
+    await expect(verdict).toContainText("a long outage");
+    await expect(verdict).toContainText(t("workshop.stricter"));
+    await judge("pass\n", "fails");
+    await expect(verdict).not.toContainText(t("workshop.stricter"));
+    await page.getByText(t("workshop.held")).click();
+    await expect(page.locator(".other-scripts pre")).toHaveText([givesUp]);
+    await page.goto(`${site.url}en/workshop.html`);
+    await expect(page.locator(".levels a.is-solved")).toHaveCount(1);
+  });
 
 test("the solution follows two hints, and loses no program", async ({ page, site }) => {
   const { button, editor, t } = await openLevel(page, site.url + PRODUCE);

@@ -16,7 +16,8 @@ const UNUSUAL = [
   "print(1 << 31, 3 << 70, 0.1 * 3 + 0.2, hash('a long string to hash'), dir(db))",
   "print(set(['a long string to hash', 'another long string', 'ชา']), {2: 1, 1: 2})",
   "n = 0\nwhile True:\n  n += 1\n  if n > 9990: print(n)",
-  "x = db is None",
+  "x = db is db",
+  `print(f"{1 << 600} {2 / 3:.3f} {'ชา':>5}", next((x for x in [db] if x is not None), 0))`,
   "#".repeat(17_000),
   "(".repeat(5000),
 ].map((source) => ({ level: "points", name: source.slice(0, 30), source }));

@@ -31,6 +31,7 @@ export interface Verdict {
 }
 
 export interface Progress {
+  search: "task-data" | "long-outage" | "other-data";
   faults: number;
   done: number;
   total: number;
@@ -45,6 +46,8 @@ export interface Run {
   rows: Row[];
   /** a phrase for each */
   faults: string[];
+  /** it does not have the task's data */
+  otherData: boolean;
   /** of those faults, in a form that only the judge reads */
   placement: string;
 }

@@ -12,9 +12,18 @@ import { firstFaultOf, storyOf } from "./story.js";
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Shown, WorkshopSession } from "./session.js" */
-/** @import { Run } from "./types.js" */
+/** @import { Progress, Run } from "./types.js" */
 
 const VERDICT_ICONS = { holds: "ok", fails: "cross", invalid: "error", unfinished: "wait" };
+
+/** @type {(t: Translate, run: Run) => string} */
+const survivalText = (t, { otherData, faults }) =>
+  t(otherData ? "workshop.survives.other-data" : "workshop.survives",
+    { faults: faults.join(t("workshop.then")) });
+
+/** @type {(t: Translate, progress: Progress) => string} */
+const progressText = (t, { search, faults, done, total }) =>
+  t(`workshop.progress.${search === "task-data" ? faults : search}`, { done, total });
 
 export class VerdictPanel {
   #t;
@@ -70,19 +79,19 @@ export class VerdictPanel {
   /**
    * @param {object} state
    * @param {boolean} state.isStale the editor has another program than the verdict is about
-   * @param {boolean} state.wasSolved
+   * @param {string | null} state.held the reader's last program that held
    */
-  view({ isStale, wasSolved }) {
+  view({ isStale, held }) {
     const t = this.#t;
     const { shown: { report }, controller } = this.#session;
     const holds = report?.verdict === "holds";
     const isGreyed = isStale || controller.isBusy;
     return h("section", { "class": `card verdict task${isGreyed ? " is-stale" : ""}`,
       "data-verdict": report?.verdict ?? "opening", "aria-label": t("workshop.verdict") },
-    h("div", { class: "verdict-head" }, this.#headView(isStale)),
+    h("div", { class: "verdict-head" }, this.#headView(isStale, held)),
     this.#run && this.#playerView(),
     holds ? this.#successView() : this.#historyView(),
-    !holds && wasSolved && h("details", { class: "debrief" },
+    !holds && held !== null && h("details", { class: "debrief" },
       h("summary", null, t("workshop.solved-before")), h("slot", { name: "debrief" })));
   }
 
@@ -96,19 +105,21 @@ export class VerdictPanel {
   /**
    * The words keep their place during a search, so that nothing moves.
    * @param {boolean} isStale
+   * @param {string | null} held
    */
-  #headView(isStale) {
+  #headView(isStale, held) {
     const t = this.#t;
-    const { shown: { report, survival }, controller } = this.#session;
+    const { shown: { report, survival, source }, controller } = this.#session;
     const isSurviving = survival && this.#run === survival;
-    const details = isSurviving
-      ? [t("workshop.survives", { faults: survival.faults.join(t("workshop.then")) })]
+    const details = isSurviving ? [survivalText(t, survival)]
       : report?.details ?? [t("workshop.opening.detail")];
+    const isRejected = report?.verdict === "fails" || report?.verdict === "invalid";
     return [
       h("div", { class: controller.isBusy && "is-covered", role: "status" },
         h("h2", null, report && icon(VERDICT_ICONS[report.verdict], 20),
           h("span", null, report?.headline ?? t("workshop.opening"))),
         h("p", null, details.join("\n")),
+        isRejected && source === held && h("p", { class: "stricter" }, t("workshop.stricter")),
         isStale && h("p", { class: "stale-note" }, t("workshop.stale"))),
       controller.isBusy && this.#progressView(),
     ];
@@ -117,7 +128,7 @@ export class VerdictPanel {
   #progressView() {
     const t = this.#t;
     const { progress, status, controller } = this.#session;
-    const text = progress ? t(`workshop.progress.${progress.faults}`, progress) : status;
+    const text = progress ? progressText(t, progress) : status;
     const bar = progress ? { max: progress.total, value: String(progress.done) }
       : { key: "waiting" };
     return h("div", { class: "searching" },

@@ -131,7 +131,7 @@ export class Workshop {
           this.#alert, controller.state === "failed" && h("i", { mount: reveal })),
         this.#help.view(() => this.#replace(this.#level.solution)),
         h("slot", { name: "reference" })),
-      this.#verdictPanel.view({ isStale, wasSolved: this.#work.held !== null }));
+      this.#verdictPanel.view({ isStale, held: this.#work.held }));
   }
 
   get #isStale() {

@@ -36,16 +36,17 @@ var commit = &Level{
 	Setup: world.Setup{
 		Uses:   []string{"consumer", "kitchen"},
 		Faults: []world.FaultKind{world.Crash},
-		Orders: world.AllOrders,
+		Data:   world.Data{Orders: taskOrders},
 	},
 	MaxFaults: 2,
+	otherData: world.Data{Orders: otherOrders},
 	check:     checkCommit,
 }
 
 func checkCommit(c *checker) {
 	c.checkCooked(c.orders...)
-	c.checkLastCommit()
-	if _, repeats := splitRepeats(c.Kitchen.Cooked); len(repeats) > len(c.Faults) {
+	c.checkCommits()
+	if _, repeats := splitRepeats(c.Kitchen.Cooked); c.exceedsRepeats(repeats) {
 		c.report(Strict,
 			c.Describe("The kitchen repeats {0:order}: {1}.", "ครัวทำซ้ำ {0} ครั้ง คือ {1}",
 				len(repeats), repeats),

@@ -1,6 +1,10 @@
 package level
 
-import "kaenlog/engine/internal/workshop/world"
+import (
+	"slices"
+
+	"kaenlog/engine/internal/workshop/world"
+)
 
 var deadLetter = &Level{
 	Name:  "dead-letter",
@@ -12,8 +16,8 @@ var deadLetter = &Level{
 			"dead-letter topic ให้คนมาดูทีหลัง",
 	},
 	Goal: message{
-		`Send order 12, and no other, to the topic "orders-dlt". Cook the others.`,
-		`ส่งเฉพาะ order 12 เข้า topic "orders-dlt" และทำ order ที่เหลือให้ครบ`,
+		`Send each order that cannot be cooked, and no other, to the topic "orders-dlt". Cook the rest.`,
+		`ส่งเฉพาะ order ที่ครัวทำไม่ได้เข้า topic "orders-dlt" และทำ order ที่เหลือให้ครบ`,
 	},
 	Proviso: repeatsNothing,
 	Start: `while True:
@@ -30,36 +34,42 @@ var deadLetter = &Level{
 			"record นั้นด้วย เมื่อใช้ dead-letter topic ต้องรอให้การส่งได้ ack ก่อน จึงจะ commit ผ่านไปได้",
 	},
 	AtWork: message{
-		"A real outage can outlast any number of retries. " +
+		"Set aside only a permanent failure, such as a record that cannot be parsed, and retry a " +
+			"temporary one. A real outage can outlast any number of retries. " +
 			"Wait between them, and keep polling with the partition paused, or the consumer loses its " +
 			"place in the group.",
-		"ระบบจริงอาจล่มนานกว่าจำนวน retry ที่ตั้งไว้เสมอ ควรเว้นช่วงระหว่าง retry และ pause partition แล้ว poll " +
+		"ให้แยกออกไปเฉพาะ error ถาวร เช่น record ที่ parse ไม่ได้ ส่วน error ชั่วคราวให้ retry " +
+			"ระบบจริงอาจล่มนานกว่าจำนวน retry ที่ตั้งไว้เสมอ ควรเว้นช่วงระหว่าง retry และ pause partition แล้ว poll " +
 			"ต่อไป ไม่อย่างนั้น consumer จะหลุดจาก group",
 	},
 	Setup: world.Setup{
-		Uses:       []string{"consumer", "kitchen", "producer"},
-		Faults:     []world.FaultKind{world.Crash, world.Timeout, world.Outage},
-		Orders:     world.AllOrders,
-		Uncookable: world.Order12,
+		Uses:   []string{"consumer", "kitchen", "producer"},
+		Faults: []world.FaultKind{world.Crash, world.Timeout, world.Outage},
+		Data:   world.Data{Orders: taskOrders, Uncookable: []world.Order{order12}},
 	},
 	MaxFaults: 2,
+	otherData: world.Data{Orders: otherOrders, Uncookable: []world.Order{order3, order19, order50}},
 	check:     checkDeadLetter,
 }
 
 func checkDeadLetter(c *checker) {
-	c.checkCooked(world.Order17, world.Order14, world.Order21)
+	c.checkCooked(slices.DeleteFunc(slices.Clone(c.orders), func(o world.Order) bool {
+		return slices.Contains(c.Setup.Uncookable, o)
+	})...)
 	setAside := c.Kafka.Topic("orders-dlt").Sent
-	if count(setAside, world.Order12) == 0 {
-		c.reportMissing(world.Order12, c.Say(`Order 12 is neither cooked nor in "orders-dlt".`,
-			`ครัวไม่ได้ทำ order 12 และ order นี้ก็ไม่อยู่ใน "orders-dlt"`))
+	for _, o := range c.Setup.Uncookable {
+		if !slices.Contains(setAside, o) {
+			c.reportMissing(o, c.Say(`Order {0} is neither cooked nor in "orders-dlt".`,
+				`ครัวไม่ได้ทำ order {0} และ order นี้ก็ไม่อยู่ใน "orders-dlt"`, o.ID))
+		}
 	}
 	for _, o := range setAside {
-		if o != world.Order12 {
+		if !slices.Contains(c.Setup.Uncookable, o) {
 			headline := c.Say(`Order {0} is in "orders-dlt", although it can be cooked.`,
 				`order {0} ไปอยู่ใน "orders-dlt" ทั้งที่ครัวทำได้`, o.ID)
 			c.report(Unmet, headline, "", o)
 		}
 	}
 	c.checkSentOnce()
-	c.checkLastCommit()
+	c.checkCommits()
 }

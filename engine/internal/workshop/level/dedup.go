@@ -36,15 +36,20 @@ while True:
 	},
 	AtWork: message{
 		"Kafka remembers only the last five batches of each producer in a partition. " +
-			"That is why an idempotent producer may have at most five requests in flight.",
+			"That is why an idempotent producer may have at most five requests in flight. " +
+			"From a producer that it does not know, Kafka accepts any first sequence, because retention " +
+			"may have deleted the earlier batches. That rule would fail this level.",
 		"Kafka จำแค่ห้า batch ล่าสุดของแต่ละ producer ใน partition นี่คือเหตุที่ idempotent producer มี request " +
-			"ค้างได้ไม่เกินห้าตัว",
+			"ค้างได้ไม่เกินห้าตัว ถ้าเป็น producer ที่ยังไม่รู้จัก Kafka จะรับ batch แรกไม่ว่า sequence จะเป็นเท่าไร " +
+			"เพราะ batch ก่อนหน้าอาจโดน retention ลบไปแล้ว แต่กฎข้อนี้ไม่ผ่านด่านนี้",
 	},
 	EngineFile: "engine/producer/table.go",
 	Setup: world.Setup{
 		Uses:   []string{"network", "log"},
 		Faults: []world.FaultKind{world.LostRequest, world.LostAck},
+		Data:   world.Data{Batches: taskBatches},
 	},
 	MaxFaults: 2,
+	otherData: world.Data{Batches: otherBatches},
 	check:     (*checker).checkIdempotence,
 }

@@ -6,9 +6,6 @@ import (
 	"kaenlog/engine/internal/workshop/world"
 )
 
-// ordersWithRepeat is a topic to which the shop has sent one order twice.
-var ordersWithRepeat = []world.Order{world.Order17, world.Order12, world.Order17, world.Order14}
-
 // The provisos of the levels that have a consumer.
 var (
 	commitsAtTheEnd = message{
@@ -74,11 +71,7 @@ func (c *checker) reportMissing(order world.Order, headline string) {
 // commitPast returns the commit since which an order cannot come again, and the offset of the
 // order's last record.
 func (c *checker) commitPast(order world.Order) (since world.Commit, offset int64) {
-	for _, r := range c.Kafka.Topic(world.OrdersTopic).Records {
-		if r.Order == order {
-			offset = r.Offset
-		}
-	}
+	offset = c.lastOffsetOf(order)
 	for _, commit := range slices.Backward(c.Kafka.Commits) {
 		if commit.Offset <= offset || commit.Offset > c.Kafka.LogEnd {
 			break
@@ -86,6 +79,26 @@ func (c *checker) commitPast(order world.Order) (since world.Commit, offset int6
 		since = commit
 	}
 	return since, offset
+}
+
+func (c *checker) lastOffsetOf(order world.Order) (offset int64) {
+	for _, r := range c.Kafka.Topic(world.OrdersTopic).Records {
+		if r.Order == order {
+			offset = r.Offset
+		}
+	}
+	return offset
+}
+
+// usualRepeats is how many repeats a fault causes in an ordinary consumer: those of one poll.
+const usualRepeats = 3
+
+// exceedsRepeats reports whether the faults have caused more than one repeat each.
+func (c *checker) exceedsRepeats(repeats []world.Order) bool {
+	if len(repeats) > usualRepeats*len(c.Faults) {
+		c.redoesWork = true
+	}
+	return len(repeats) > len(c.Faults)
 }
 
 // checkCooked requires that some orders are cooked, and without a fault only once.
@@ -114,37 +127,4 @@ func (c *checker) checkSentOnce() {
 			c.report(Strict, headline, "", repeats[0])
 		}
 	}
-}
-
-// checkLastCommit requires that, without a fault, the committed offset ends at the log's end.
-func (c *checker) checkLastCommit() {
-	committed, end := c.Kafka.Committed, c.Kafka.LogEnd
-	if len(c.Faults) > 0 || committed == end {
-		return
-	}
-	headline := c.Say("The last commit is offset {0}, but should be {1}, the log's end.",
-		"commit ครั้งสุดท้ายคือ offset {0} แต่ควรเป็น {1} ซึ่งคือท้าย log", committed, end)
-	rule := c.Say(
-		"A restart begins at the committed offset, so that must be one more than the offset of the "+
-			"last finished record.",
-		"โปรแกรมที่เริ่มใหม่จะอ่านจาก committed offset ค่านี้จึงต้องเป็น offset ของ record ล่าสุดที่ทำเสร็จบวกหนึ่ง")
-	switch {
-	case committed < 0:
-		c.report(Strict, c.Say("The program never commits an offset.", "โปรแกรมไม่เคย commit offset เลย"),
-			c.Say("As far as Kafka knows, nothing has been read.",
-				"Kafka จึงเห็นว่า group นี้ยังไม่ได้อ่านอะไรเลย"))
-	case committed < end && !c.hasRecordAt(committed):
-		c.report(Strict, headline, c.Say("Offset {0} has no record, so no work on it will ever finish.",
-			"offset {0} ไม่มี record รอไปก็ไม่มีงานของ offset นี้เสร็จ", committed))
-	case committed < end:
-		c.report(Strict, headline, rule)
-	default: // it would skip the next order
-		c.report(Unmet, headline, rule)
-	}
-}
-
-func (c *checker) hasRecordAt(offset int64) bool {
-	return slices.ContainsFunc(c.Kafka.Topic(world.OrdersTopic).Records, func(r world.Record) bool {
-		return r.Offset == offset
-	})
 }

@@ -13,7 +13,7 @@ func (c *checker) checkAcks() {
 			c.reportFalseAck(ack)
 		}
 	}
-	for _, b := range world.AllBatches {
+	for _, b := range c.Setup.Batches {
 		if !c.Network.IsAcked(b) {
 			c.reportUndone(c.Describe("The {0} has no ack.", "{0} ยังไม่ได้ ack", b), b)
 		}
@@ -42,7 +42,7 @@ func (c *checker) reportFalseAck(ack world.StoredBatch) {
 
 // checkIdempotence is checkAcks, and also requires each batch once, in its producer's order.
 func (c *checker) checkIdempotence() {
-	for _, b := range world.AllBatches {
+	for _, b := range c.Setup.Batches {
 		if offsets := c.offsetsOf(b); len(offsets) > 1 {
 			headline := c.Describe("The {0} is in the log {1}, at offsets {2}.",
 				"{0} อยู่ใน log {1} ที่ offset {2}", b, c.times(len(offsets)), offsets)

@@ -4,7 +4,8 @@
 // # Adding a level
 //
 //  1. Write a file like commit.go, and list it in Tracks. Its starting program must work without a
-//     fault. A new call is a row in world/calls.go, and a method in its service's file.
+//     fault, and its goal with any data. A new call is a row in world/calls.go, and a method in its
+//     service's file.
 //  2. In workshop/testdata/LEVEL.txtar, write holds.solution, a correct program of another design,
 //     and four wrong ones. A name such as fails1.commits-first gives the fewest faults that break
 //     the program.
@@ -20,8 +21,6 @@
 package level
 
 import (
-	"strings"
-
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/workshop/world"
 )
@@ -35,24 +34,40 @@ type Level struct {
 	Task  narration.Message // the situation; a line that is indented is preformatted
 	Start string            // the starting program, which works unless there is a fault
 
-	// Together, these say everything that Check asks for. Proviso may be empty.
+	// These say what Check asks for, apart from the rules on commits after a fault. Proviso may be
+	// empty.
 	Goal, Proviso narration.Message
 
 	// For a program that holds: the pattern, and what is different at work or in Kafka.
 	Lesson, AtWork narration.Message
 	EngineFile     string // where our own broker does this job, or ""
 
+	// Of the first search. Searches derives the others.
 	Setup     world.Setup
 	MaxFaults int
+	otherData world.Data
 
 	ShowsCustomers bool // in the picture's records, because the goal is about them
 
 	check func(*checker)
 }
 
-// WholeGoal returns the goal with its proviso.
-func (l *Level) WholeGoal(lang narration.Language) string {
-	return strings.TrimSpace(lang.Format(l.Goal) + " " + lang.Format(l.Proviso))
+// realClients is true of all levels in which the program is an application.
+var realClients = message{
+	"A real client differs from these calls. Its send returns before the ack, so wait for the ack " +
+		"to know whether it has succeeded. It reports a failure as an exception, and not as False. " +
+		"Its consumer commits on a timer, unless you set enable.auto.commit=false.",
+	"client จริงต่างจากคำสั่งในด่านนี้ คือ send จะ return ก่อนได้ ack จึงต้องรอ ack ถึงจะรู้ว่าสำเร็จหรือไม่ " +
+		"เมื่อล้มเหลวจะได้ exception ไม่ใช่ False และ consumer จะ commit เองเป็นระยะ " +
+		"จึงต้องตั้ง enable.auto.commit=false",
+}
+
+// AtWorkParagraphs returns AtWork, and for an application what is different in a real client.
+func (l *Level) AtWorkParagraphs(lang narration.Language) []string {
+	if l.Setup.Orders == nil {
+		return []string{lang.Format(l.AtWork)}
+	}
+	return []string{lang.Format(l.AtWork), lang.Format(realClients)}
 }
 
 // Track is some levels, in the order in which to take them.
@@ -99,10 +114,11 @@ type Severity int
 
 // From the least to the most severe.
 const (
-	None   Severity = iota
-	Strict          // a limit on repeats or the last commit, which Kafka itself does not ask for
-	Unmet           // anything else, such as work that could still be done
-	Damage          // lost or doubled work
+	None       Severity = iota
+	LateCommit          // a rule on commits, after a fault
+	Strict              // a limit on repeats or the last commit, which Kafka itself does not ask for
+	Unmet               // anything else, such as work that could still be done
+	Damage              // lost or doubled work
 )
 
 // Problem is a way in which a run misses its goal.
@@ -114,20 +130,26 @@ type Problem struct {
 	// Subjects are what the page marks in the picture and the history: a world.Order, world.Batch
 	// or world.Commit, or a customer's name.
 	Subjects []any
+
+	// RedoesWork says that the run also misses a rule on commits, or repeats more than an ordinary
+	// consumer would.
+	RedoesWork bool
 }
 
 // Check returns the first of a run's most severe problems. Its Severity is None if there is none.
 func (l *Level) Check(r *world.Run) Problem {
-	c := checker{Run: r, orders: l.Setup.Orders}
+	c := checker{Run: r, orders: r.Setup.Orders}
 	l.check(&c)
+	c.worst.RedoesWork = c.redoesWork
 	return c.worst
 }
 
 // checker keeps the worst problem that a goal reports about a run.
 type checker struct {
 	*world.Run
-	orders []world.Order
-	worst  Problem
+	orders     []world.Order
+	worst      Problem
+	redoesWork bool
 }
 
 func (c *checker) report(severity Severity, headline, detail string, subjects ...any) {
@@ -143,8 +165,10 @@ func (c *checker) reportUndone(headline string, subject any) {
 
 func (c *checker) whyUndone() string {
 	if c.Ending == world.Waiting {
-		return c.Say("The program keeps waiting for new orders, with this work still undone.",
-			"โปรแกรมรอ order ใหม่อยู่ ทั้งที่งานนี้ยังไม่เสร็จ")
+		return c.Say(
+			"The program asked for new orders {0} times in a row with this work still undone, so we "+
+				"stopped waiting.",
+			"โปรแกรมขอ order ใหม่ {0} ครั้งติดกัน ทั้งที่งานนี้ยังไม่เสร็จ เราจึงเลิกรอ", world.MaxEmptyPolls)
 	}
 	return c.Say("The program has ended with this work still undone.",
 		"โปรแกรมจบไปแล้ว ทั้งที่งานนี้ยังไม่เสร็จ")

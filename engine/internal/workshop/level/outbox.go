@@ -44,17 +44,22 @@ var outbox = &Level{
 	},
 	AtWork: message{
 		"The relay that sends is usually a process of its own, or reads the database's change log. " +
-			"An outage can outlast any number of retries, and an order can still be sent twice, so its " +
-			"consumers must be idempotent.",
-		"ปกติตัวส่งจะแยกเป็นอีก process หรืออ่านจาก change log ของฐานข้อมูล ระบบอาจล่มนานกว่าจำนวน retry ที่ตั้งไว้ " +
-			"และ order ก็ยังซ้ำได้ ดังนั้น consumer ปลายทางจึงต้อง idempotent",
+			"Relaying only when idle passes only here. To keep the order, you need ORDER BY, a record " +
+			"key and a single relay. With two writers, a cursor can skip a row that commits late, so " +
+			"delete or mark each row that is sent. An order can still be sent twice, so its consumers " +
+			"must be idempotent.",
+		"ปกติตัวส่งจะแยกเป็นอีก process หรืออ่านจาก change log ของฐานข้อมูล การส่งเฉพาะตอนว่างผ่านได้แค่ในด่านนี้ " +
+			"ถ้าจะรักษาลำดับ ต้องมี ORDER BY มี key ของ record และมีตัวส่งแค่ตัวเดียว ถ้ามีผู้เขียนสองตัว " +
+			"การไล่อ่านด้วย cursor อาจข้ามแถวที่ commit ช้า จึงควรลบหรือทำเครื่องหมายทีละแถวที่ส่งแล้ว " +
+			"ถึงอย่างนั้น order ก็ยังซ้ำได้ consumer ปลายทางจึงต้อง idempotent",
 	},
 	Setup: world.Setup{
 		Uses:   []string{"shop", "db", "producer"},
 		Faults: []world.FaultKind{world.Crash, world.Timeout, world.Outage},
-		Orders: world.AllOrders[:3],
+		Data:   world.Data{Orders: taskOrders[:3]},
 	},
 	MaxFaults: 2,
+	otherData: world.Data{Orders: otherOrders},
 	check:     checkOutbox,
 }
 
@@ -81,7 +86,7 @@ func checkOutbox(c *checker) {
 				"ด่านนี้ยอมให้ขาดการยืนยันได้หนึ่ง order ต่อหนึ่ง fault"))
 	}
 	c.checkSentOnce()
-	if len(repeats) > len(c.Faults) {
+	if c.exceedsRepeats(repeats) {
 		c.report(Strict,
 			c.Describe("The topic gets {0:repeat}: {1}.", "topic ได้ order ซ้ำ {0} ครั้ง คือ {1}",
 				len(repeats), repeats),
@@ -90,9 +95,9 @@ func checkOutbox(c *checker) {
 	}
 }
 
-// savedOrders returns the orders in the table, or reports a key that is no order's id.
+// savedOrders returns the orders in the table, or reports a row that is no order.
 func (c *checker) savedOrders() (saved world.List[world.Order], ok bool) {
-	for _, key := range c.DB.Table("orders").Keys() {
+	for key, value := range c.DB.Saved("orders").Entries() {
 		id, err := starlark.AsInt32(key)
 		i := slices.IndexFunc(c.orders, func(o world.Order) bool { return o.ID == id })
 		if err != nil || i < 0 {
@@ -100,6 +105,14 @@ func (c *checker) savedOrders() (saved world.List[world.Order], ok bool) {
 				c.Describe(`The table "orders" has the key {0}.`, `ตาราง "orders" มี key {0}`, key),
 				c.Say("Each of its keys must be an order.id, as a number. Use another table for anything else.",
 					"ทุก key ในตารางนี้ต้องเป็น order.id แบบตัวเลข ข้อมูลอื่นให้เก็บในตารางอื่น"))
+			return nil, false
+		}
+		if value == starlark.None {
+			c.report(Unmet,
+				c.Say(`The table "orders" has None under the key {0}.`,
+					`ตาราง "orders" เก็บ None ไว้ที่ key {0}`, id),
+				c.Say("db.get cannot tell that from a missing row. Save the order there.",
+					"db.get แยกค่านี้กับแถวที่ไม่มีอยู่ไม่ออก ให้บันทึกตัว order ลงไป"), c.orders[i])
 			return nil, false
 		}
 		saved = append(saved, c.orders[i])

@@ -32,17 +32,21 @@ var parallel = &Level{
 	},
 	AtWork: message{
 		"A real stream never ends, so limit the unfinished work, and track it for each partition. " +
+			"A record is unfinished from its poll on, even while it waits for a cook. " +
+			"A commit only when idle passes here, but a busy service is never idle. " +
 			"Records with the same key stay in order only if you run them one at a time.",
-		"stream จริงไม่มีวันจบ จึงต้องจำกัดจำนวนงานค้าง และติดตามแยกตาม partition ส่วน record ที่มี key " +
-			"เดียวกันจะคงลำดับได้ก็ต่อเมื่อทำทีละตัว",
+		"stream จริงไม่มีวันจบ จึงต้องจำกัดจำนวนงานค้าง และติดตามแยกตาม partition " +
+			"โดยนับเป็นงานค้างตั้งแต่ poll มา แม้จะยังรอคิวพ่อครัวอยู่ " +
+			"การ commit เฉพาะตอนว่างผ่านด่านนี้ได้ แต่ service ที่งานเยอะไม่เคยว่าง " +
+			"ส่วน record ที่มี key เดียวกันจะคงลำดับได้ก็ต่อเมื่อทำทีละตัว",
 	},
 	Setup: world.Setup{
-		Uses:     []string{"consumer.poll", "consumer.commit", "cooks"},
-		Faults:   []world.FaultKind{world.Crash, world.Overtake},
-		Orders:   world.AllOrders,
-		GapAfter: 2,
+		Uses:   []string{"consumer.poll", "consumer.commit", "cooks"},
+		Faults: []world.FaultKind{world.Crash, world.Overtake},
+		Data:   world.Data{Orders: taskOrders, GapAfter: 2},
 	},
 	MaxFaults: 2,
+	otherData: world.Data{Orders: otherOrders, GapAfter: 3},
 	check:     checkParallel,
 }
 
@@ -54,5 +58,5 @@ func checkParallel(c *checker) {
 			c.Say("Start a second order before you wait for the first.",
 				"ให้เริ่ม order ที่สองก่อนจะรอ order แรก"))
 	}
-	c.checkLastCommit()
+	c.checkCommits()
 }

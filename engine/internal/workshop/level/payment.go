@@ -35,17 +35,21 @@ var payment = &Level{
 			"มีแต่ธนาคารที่กันรายการซ้ำได้ จึงต้องส่ง key เดิมทุกครั้งสำหรับ order เดียวกัน key นี้เรียกว่า idempotency key",
 	},
 	AtWork: message{
-		"A real bank keeps a key only for a while, and an outage can outlast any number of retries. " +
+		"Retry only a temporary failure, such as a timeout. A permanent one, such as a declined card, " +
+			"would block the partition for ever, so record it and go on. " +
+			"A real bank keeps a key only for a while, and an outage can last longer. " +
 			"So also compare your orders with its statement.",
-		"ธนาคารจริงจำ key ไว้แค่ช่วงหนึ่ง และระบบอาจล่มนานกว่าจำนวน retry ที่ตั้งไว้ จึงควรกระทบยอด order " +
-			"กับรายการของธนาคารด้วย",
+		"ให้ retry เฉพาะ error ชั่วคราวอย่าง timeout ส่วน error ถาวร เช่น บัตรโดนปฏิเสธ ให้บันทึกไว้แล้วไปต่อ " +
+			"ไม่อย่างนั้น partition จะติดอยู่ตรงนั้นตลอดไป ธนาคารจริงจำ key ไว้แค่ช่วงหนึ่ง " +
+			"และระบบอาจล่มนานกว่านั้น จึงควรกระทบยอด order กับรายการของธนาคารด้วย",
 	},
 	Setup: world.Setup{
 		Uses:   []string{"consumer", "db", "bank"},
 		Faults: []world.FaultKind{world.Crash, world.Timeout, world.Outage},
-		Orders: ordersWithRepeat,
+		Data:   world.Data{Orders: taskOrdersWithRepeat},
 	},
 	MaxFaults: 2,
+	otherData: world.Data{Orders: otherOrdersWithRepeats},
 	check:     checkPayment,
 }
 
@@ -67,5 +71,5 @@ func checkPayment(c *checker) {
 					"ลูกค้าต้องจ่าย {0} บาท แทนที่จะเป็น {1} บาท", n*o.Price, o.Price), o)
 		}
 	}
-	c.checkLastCommit()
+	c.checkCommits()
 }

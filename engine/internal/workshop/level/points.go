@@ -39,36 +39,52 @@ var points = &Level{
 			"order ที่มาซ้ำก็ไม่มีผล วิธีนี้เรียกว่า idempotent consumer",
 	},
 	AtWork: message{
-		"This database runs one transaction at a time. " +
-			"With PostgreSQL's or MySQL's default isolation, two copies can both pass the check and " +
-			"count twice. There, give the id a unique key and insert it first.",
-		"ฐานข้อมูลนี้รันทีละ transaction แต่ด้วย isolation เริ่มต้นของ PostgreSQL หรือ MySQL " +
-			"โปรแกรมสองตัวอาจตรวจผ่านพร้อมกันแล้วนับซ้ำ จึงควรตั้ง id เป็น unique key และ insert ก่อนทำอย่างอื่น",
+		"A commit is no lock: a copy that has lost its partition can still write to the database. " +
+			"This database runs one transaction at a time, but with PostgreSQL's or MySQL's default " +
+			"isolation, two copies can both pass the check. So give the id a unique key, and insert it " +
+			"first. In PostgreSQL a duplicate key aborts the transaction: use ON CONFLICT DO NOTHING, " +
+			"and add the points only if a row went in.",
+		"การ commit offset ไม่ใช่ lock โปรแกรมที่เสีย partition ไปแล้วยังเขียนฐานข้อมูลได้ " +
+			"ฐานข้อมูลในด่านนี้รันทีละ transaction แต่ด้วย isolation เริ่มต้นของ PostgreSQL หรือ MySQL " +
+			"โปรแกรมสองตัวอาจตรวจผ่านพร้อมกัน จึงควรตั้ง id เป็น unique key และ insert ก่อนทำอย่างอื่น " +
+			"ใน PostgreSQL ถ้า key ซ้ำ transaction จะ abort ทั้งก้อน ให้ใช้ ON CONFLICT DO NOTHING " +
+			"แล้วบวกแต้มเฉพาะเมื่อ insert ได้จริง",
 	},
 	Setup: world.Setup{
 		Uses:   []string{"consumer", "db"},
 		Faults: []world.FaultKind{world.Crash, world.Freeze},
-		Orders: ordersWithRepeat,
+		Data:   world.Data{Orders: taskOrdersWithRepeat},
 	},
 	MaxFaults:      2,
+	otherData:      world.Data{Orders: otherOrdersWithRepeats},
 	ShowsCustomers: true,
 	check:          checkPoints,
 }
 
 func checkPoints(c *checker) {
-	c.checkTotal(world.Order17, world.Order14)
-	c.checkTotal(world.Order12)
-	c.checkLastCommit()
+	distinct, _ := splitRepeats(c.orders)
+	var customers []string
+	ordersOf := map[string][]world.Order{}
+	for _, o := range distinct {
+		if ordersOf[o.Customer] == nil {
+			customers = append(customers, o.Customer)
+		}
+		ordersOf[o.Customer] = append(ordersOf[o.Customer], o)
+	}
+	for _, customer := range customers {
+		c.checkTotal(ordersOf[customer])
+	}
+	c.checkCommits()
 }
 
 // checkTotal takes all the orders of one customer.
-func (c *checker) checkTotal(orders ...world.Order) {
+func (c *checker) checkTotal(orders []world.Order) {
 	customer := orders[0].Customer
 	want := 0
 	for _, o := range orders {
 		want += o.Price
 	}
-	stored, isFound, _ := c.DB.Table("points").Get(starlark.String(customer)) // any string is a key
+	stored, isFound, _ := c.DB.Saved("points").Get(starlark.String(customer)) // any string is a key
 	if !isFound {
 		stored = starlark.MakeInt(0)
 	}

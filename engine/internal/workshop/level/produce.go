@@ -38,7 +38,9 @@ var produce = &Level{
 	Setup: world.Setup{
 		Uses:   []string{"network", "log"},
 		Faults: []world.FaultKind{world.Crash, world.PowerCut},
+		Data:   world.Data{Batches: taskBatches},
 	},
 	MaxFaults: 2,
+	otherData: world.Data{Batches: otherBatches},
 	check:     (*checker).checkAcks,
 }

@@ -50,7 +50,9 @@ while True:
 	Setup: world.Setup{
 		Uses:   []string{"network", "log"},
 		Faults: []world.FaultKind{world.Crash, world.PowerCut, world.LostRequest, world.LostAck},
+		Data:   world.Data{Batches: taskBatches},
 	},
 	MaxFaults: 2,
+	otherData: world.Data{Batches: otherBatches},
 	check:     (*checker).checkIdempotence,
 }

@@ -44,8 +44,10 @@ file.truncate(end)
 	Setup: world.Setup{
 		Uses:   []string{"file", "uint32", "crc32c"},
 		Faults: []world.FaultKind{world.Cut, world.Zeros, world.Flip},
+		Data:   world.Data{Batches: taskBatches[:3]},
 	},
 	MaxFaults: 1,
+	otherData: world.Data{Batches: otherBatches[:4], IsLastCompacted: true},
 	check:     checkRecovery,
 }
 

@@ -20,7 +20,7 @@ func (p Painter) batchCell(b world.Batch) cell {
 
 func (p Painter) producersCard(s *world.Snapshot) jsonenc.Object {
 	var cells []cell
-	for _, b := range world.AllBatches {
+	for _, b := range p.Setup.Batches {
 		c := p.batchCell(b)
 		c.caption = p.Say("{0:record}", "{0} record", b.Count)
 		c.word = p.Say("no ack", "รอ ack")

@@ -56,6 +56,9 @@ func (p Painter) fieldsOf(extent world.Extent, s *world.Snapshot) (list jsonenc.
 		if i+1 < len(fields) {
 			end = extent.Pos + fields[i+1].pos
 		}
+		if pos == end { // a batch that is only a header has no records
+			continue
+		}
 		value := ""
 		if field.isNumber && end <= len(s.FileBytes) {
 			value = strconv.FormatUint(uint64(binary.BigEndian.Uint32(s.FileBytes[pos:])), 10)

@@ -75,7 +75,7 @@ func Message(e world.Event) any {
 	switch e.Fault {
 	case world.Crash, world.PowerCut, world.Freeze:
 		return nil // the call is not made
-	case world.LostRequest, world.LostAck, world.Timeout, world.Outage:
+	case world.LostRequest, world.LostAck, world.Timeout, world.Outage, world.LongOutage:
 		isDropped = true
 	}
 	if card == "" {

@@ -1,22 +1,34 @@
 package program
 
 import (
-	"fmt"
-
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 )
 
-// maxRange bounds a range, because a built-in function can walk through a whole one in one step.
-const maxRange = 1_000_000
-
 // builtins are added to Starlark's own, or replace them.
 var builtins = starlark.StringDict{
-	"sum":   starlark.NewBuiltin("sum", sum),
-	"range": starlark.NewBuiltin("range", boundedRange),
+	"sum":  starlark.NewBuiltin("sum", sum),
+	"next": starlark.NewBuiltin("next", next),
+	"any":  quantifier("any", true),
+	"all":  quantifier("all", false),
 
-	clampName: starlark.NewBuiltin(clampName, clamp),
+	"range":     starlark.NewBuiltin("range", boundedRange),
+	"getattr":   starlark.NewBuiltin("getattr", boundedGetattr),
+	"print":     printing(universal("print")),
+	"fail":      printing(universal("fail")),
+	"str":       printing(universal("str")),
+	"repr":      printing(universal("repr")),
+	"tuple":     makingTuples(universal("tuple")),
+	"zip":       makingTuples(universal("zip")),
+	"enumerate": makingTuples(universal("enumerate")),
+
+	joinName:      starlark.NewBuiltin(joinName, join),
+	formatName:    starlark.NewBuiltin(formatName, format),
+	generatorName: starlark.NewBuiltin(generatorName, newGenerator),
 }
+
+// universal returns one of Starlark's own functions.
+func universal(name string) *starlark.Builtin { return starlark.Universe[name].(*starlark.Builtin) }
 
 func sum(_ *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple,
 	kwargs []starlark.Tuple) (starlark.Value, error) {
@@ -33,17 +45,4 @@ func sum(_ *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple,
 		}
 	}
 	return total, nil
-}
-
-func boundedRange(thread *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple,
-	kwargs []starlark.Tuple) (starlark.Value, error) {
-	numbers, err := starlark.Call(thread, starlark.Universe["range"], args, kwargs)
-	if err != nil {
-		return nil, err
-	}
-	length := starlark.Len(numbers) // negative if it has overflowed
-	if length < 0 || length > maxRange {
-		return nil, fmt.Errorf("range is longer than %d", maxRange)
-	}
-	return numbers, nil
 }

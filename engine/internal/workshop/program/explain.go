@@ -18,13 +18,13 @@ import (
 // advice replaces one kind of Starlark's error messages. Its patterns are compiled when they are
 // needed, so that no other command pays for them at its start.
 type advice struct {
-	reported string // a pattern for Starlark's message; its groups fill {0}, {1} and so on
+	reported string // a pattern for the interpreter's message; its groups fill {0}, {1} and so on
 	code     string // a pattern for the line, without comments and the contents of strings
 	en, th   string
 	example  string // code that follows the sentence
 }
 
-// advise returns the first advice whose patterns both match, or else quotes Starlark.
+// advise returns the first advice whose patterns both match, or else quotes the interpreter.
 func (p *Program) advise(table []advice, reported, code string) string {
 	for _, a := range table {
 		groups := regexp.MustCompile(a.reported).FindStringSubmatch(reported)
@@ -37,10 +37,13 @@ func (p *Program) advise(table []advice, reported, code string) string {
 		}
 		return strings.TrimSpace(p.Say(a.en, a.th, args...) + " " + a.example)
 	}
-	return p.Say("Starlark reports: {0}", "Starlark แจ้งว่า: {0}", Printable(reported))
+	return p.Say("Our Python reports: {0}", "Python ของเราแจ้งว่า: {0}", Printable(reported))
 }
 
 func (p *Program) explainCompileError(err error, scope Scope) *Error {
+	if own, ok := errors.AsType[*Error](err); ok {
+		return own
+	}
 	if unresolved, ok := errors.AsType[resolve.ErrorList](err); ok {
 		first := unresolved[0]
 		line := int(first.Pos.Line)
@@ -60,7 +63,23 @@ func (p *Program) explainCompileError(err error, scope Scope) *Error {
 			"วงเล็บ {0} ในบรรทัดนี้ยังไม่ได้ปิด", bracket)}
 	}
 	line := p.lineOf(unparsed)
-	return &Error{Line: line, Message: p.advise(syntaxAdvice, unparsed.Msg, code[line-1])}
+	reported := unparsed.Msg
+	if p.blamesTranslation(reported, line) {
+		reported = "got newline"
+	}
+	return &Error{Line: line, Message: p.advise(syntaxAdvice, reported, code[line-1])}
+}
+
+// blamesTranslation reports whether the parser has stopped at a closing bracket that translate has
+// added, because the learner's expression before it is incomplete.
+func (p *Program) blamesTranslation(reported string, line int) bool {
+	for _, bracket := range []string{")", "]"} {
+		isAdded := strings.Count(p.lines[line-1], bracket) > strings.Count(p.written[line-1], bracket)
+		if isAdded && strings.HasPrefix(reported, "got '"+bracket+"'") {
+			return true
+		}
+	}
+	return false
 }
 
 // lineOf returns the line of a syntax error. The parser reports the position after the wrong token,
@@ -121,7 +140,17 @@ var replacements = map[string]string{
 	"isinstance":  `type(x) == "int"`,
 	"map":         "[f(x) for x in items]",
 	"filter":      "[x for x in items if f(x)]",
-	"next":        "list(items)[0]",
+	"iter":        "next((x for x in items), None)",
+	"round":       "int(x + 0.5)",
+	"pow":         "1 << n",
+	"divmod":      "a // b, a % b",
+	"format":      `f"{x:.2f}"`,
+	"hex":         `f"{x:#x}"`,
+	"json":        "str(x)",
+	"logging":     "print(x)",
+	"logger":      "print(x)",
+	"Counter":     "counts = {}; counts[key] = counts.get(key, 0) + 1",
+	"OrderedDict": "items = {}",
 	"deque":       "items = []; items.append(x); items.pop(0)",
 	"defaultdict": "items = {}; items.get(key, 0)",
 }
@@ -135,17 +164,22 @@ func (p *Program) explainUndefined(name string, scope Scope) string {
 	case slices.Contains(scope.Withheld, name):
 		return p.Say("This level has no {0}. It has: {1}.", "ด่านนี้ไม่มี {0} ที่ใช้ได้คือ {1}",
 			name, strings.Join(scope.Available, ", "))
-	case name == "time" || name == "sleep":
+	case name == "uuid" || name == "uuid4" || name == "random" || name == "secrets":
+		return p.Say(
+			"Our Python has no {0}, because every run must be repeatable. Make the value from your data.",
+			"Python ของเราไม่มี {0} เพราะการรันทุกครั้งต้องได้ผลเหมือนเดิม ให้สร้างค่าจากข้อมูลที่มีแทน", name)
+	case name == "time" || name == "sleep" || name == "datetime":
 		return p.Say("There is no clock here, and no need to sleep. Remove this call.",
 			"ที่นี่ไม่มีนาฬิกาและไม่ต้อง sleep ให้ลบคำสั่งนี้ออก")
 	case name == "__name__":
-		return p.Say("Starlark has no __name__. Call your main function without this test.",
-			"Starlark ไม่มี __name__ ให้เรียก function หลักได้เลยโดยไม่ต้องตรวจ")
+		return p.Say("Our Python has no __name__. Call your main function without this test.",
+			"Python ของเราไม่มี __name__ ให้เรียก function หลักได้เลยโดยไม่ต้องตรวจ")
 	case replacements[name] != "":
-		return p.Say("Starlark has no {0}. Write: {1}", "Starlark ไม่มี {0} ให้เขียนว่า {1}",
+		return p.Say("Our Python has no {0}. Write: {1}", "Python ของเราไม่มี {0} ให้เขียนว่า {1}",
 			name, replacements[name])
 	}
 	known := slices.Concat(variables, scope.Available, builtinsLike(name))
+	known = slices.DeleteFunc(known, func(name string) bool { return strings.HasPrefix(name, "__") })
 	if near := option.Near(name, known); len(near) > 0 && len(name) > 1 {
 		return p.Say("{0} is not defined. Did you mean {1}?", "ไม่รู้จักชื่อ {0} หมายถึง {1} หรือเปล่า",
 			name, near[0])

@@ -1,5 +1,8 @@
 // Package program compiles and runs a learner's Starlark, and explains its errors to somebody who
 // knows Python. It knows nothing of Kafka: the caller supplies the objects that a program calls.
+//
+// A source is decoded, translated from everyday Python, parsed, and then rewritten with the hooks
+// that enforce bounds.go.
 package program
 
 import (
@@ -7,16 +10,12 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
 	"kaenlog/engine/internal/text/narration"
 )
-
-// MaxBytes is the size of the largest program.
-const MaxBytes = 16 << 10
 
 const fileName = "program"
 
@@ -35,6 +34,8 @@ type Error struct {
 
 	// LoopLine is where the innermost while loop begins that was running, or 0.
 	LoopLine int
+
+	IsFail bool // the program has called fail()
 }
 
 func (e *Error) Error() string { return e.Message }
@@ -49,23 +50,26 @@ type Scope struct {
 type Program struct {
 	narration.Language // of its errors
 
-	lines    []string
+	written  []string            // the lines as the learner has them
+	lines    []string            // in Starlark
+	own      starlark.StringDict // those of builtins and hooks that it uses
 	tree     *syntax.File
 	compiled *starlark.Program
 }
 
 // Compile returns a program, or the first reason why the source is not one.
 func Compile(source []byte, scope Scope, l narration.Language) (*Program, *Error) {
-	if len(source) > MaxBytes {
-		return nil, &Error{Message: l.Say("A program may have at most {0} KiB.",
-			"โปรแกรมมีขนาดได้ไม่เกิน {0} KiB", MaxBytes>>10)}
+	text, mistake := decode(source, l)
+	if mistake != nil {
+		return nil, mistake
 	}
-	if !utf8.Valid(source) || slices.Contains(source, 0) {
-		return nil, &Error{Message: l.Say("Save the program as UTF-8 text.",
-			"ให้บันทึกโปรแกรมเป็นข้อความแบบ UTF-8")}
+	translated, mistake := translate(text, l)
+	if mistake != nil {
+		return nil, mistake
 	}
-	p := &Program{Language: l, lines: normalize(string(source))}
-	if err := p.compile(scope); err != nil {
+	p := &Program{Language: l, written: strings.Split(text, "\n"),
+		lines: strings.Split(translated, "\n")}
+	if err := p.compile(translated, scope); err != nil {
 		return nil, p.explainCompileError(err, scope)
 	}
 	if p.compiled.NumLoads() > 0 {
@@ -75,14 +79,24 @@ func Compile(source []byte, scope Scope, l narration.Language) (*Program, *Error
 	return p, nil
 }
 
-func (p *Program) compile(scope Scope) (err error) {
-	p.tree, err = dialect.Parse(fileName, strings.Join(p.lines, "\n")+"\n", 0)
+func (p *Program) compile(translated string, scope Scope) (err error) {
+	p.tree, err = dialect.Parse(fileName, translated+"\n", 0)
 	if err != nil {
 		return err
 	}
+	if mistake := p.checkNesting(); mistake != nil {
+		return mistake
+	}
 	rewrite(p.tree)
+	p.own = starlark.StringDict{}
 	p.compiled, err = starlark.FileProgram(p.tree, func(name string) bool {
-		return builtins.Has(name) || slices.Contains(scope.Available, name)
+		for _, values := range []starlark.StringDict{builtins, hooks} {
+			if values.Has(name) {
+				p.own[name] = values[name]
+				return true
+			}
+		}
+		return slices.Contains(scope.Available, name)
 	})
 	return err
 }
@@ -90,13 +104,13 @@ func (p *Program) compile(scope Scope) (err error) {
 // Run runs the program from its first line, with no variables. objects has a value for each name of
 // Scope.Available. If one of them returns an *Error, its message is kept.
 func (p *Program) Run(thread *starlark.Thread, objects starlark.StringDict) *Error {
-	predeclared := maps.Clone(builtins)
+	predeclared := maps.Clone(p.own)
 	maps.Copy(predeclared, objects)
 	_, err := p.compiled.Init(thread, predeclared)
 	if err == nil {
 		return nil
 	}
-	result := &Error{Message: p.explainRunError(err)}
+	result := &Error{Message: p.explainRunError(err), IsFail: strings.HasPrefix(err.Error(), "fail: ")}
 	if failed, ok := errors.AsType[*starlark.EvalError](err); ok {
 		frames := failed.CallStack
 		if strings.HasPrefix(failed.Msg, "function ") { // it has refused a call, so show the caller

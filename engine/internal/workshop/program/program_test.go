@@ -41,13 +41,17 @@ func checkMistakes(t *testing.T, shouldCompile bool, mistakes []mistake) {
 		if _, _, err := run(source, narration.Language{Thai: true}); !hasThai.MatchString(err.Message) {
 			t.Errorf("%q in Thai: %s", source, err)
 		}
+		if strings.Contains(err.Message, "Starlark") { // the page has not named it yet
+			t.Errorf("%q: %s", source, err)
+		}
 	}
 }
 
 func TestACompileErrorSaysWhatToWrite(t *testing.T) {
 	checkMistakes(t, false, []mistake{
-		{"x = x is None", 1, "x == None"},
-		{"if x is not None:\n  pass", 1, "x != None"},
+		{"x = x is x", 1, "a == b"},
+		{"if x is not 0:\n  pass", 1, "a != b"},
+		{"if x is None\n  pass", 1, "colon"},
 		{"try:\n  pass\nexcept:\n  pass", 1, "returns False"},
 		{"del x[0]", 1, ".pop(key)"},
 		{"def f():\n  global x", 2, "in a dict"},
@@ -55,12 +59,34 @@ func TestACompileErrorSaysWhatToWrite(t *testing.T) {
 		{"from a import b", 1, "nothing to import"},
 		{"load('a', 'b')", 1, "nothing to import"},
 		{"class A:\n  pass", 1, "functions and a dict"},
-		{"print(f'it is {x}')", 1, ".format(x)"},
+		{"print(f'it is {x')", 1, "each pair of braces"},
+		{"print(f'{}')", 1, "each pair of braces"},
+		{"print(f'x}')", 1, "each pair of braces"},
+		{"print(f'{x!z}')", 1, "each pair of braces"},
+		{"print(f'{x}", 1, "closing quote"},
+		{"print(f'{x +}')", 1, "incomplete"},
+		{"print(f'''{x}\n{y}\n''')", 2, "y is not defined"},
+		{"sum(y for y in)", 1, "incomplete"},
+		{"any(for y in x)", 1, "square brackets"},
+		{"x = {**x}", 1, "row | {"},
+		{"x = {'sent': True, **x}", 1, "row | {"},
+		{"x = [*x, 1]", 1, "+ and slices"},
+		{"first, *rest = x", 1, "+ and slices"},
+		{"uuid.uuid4()", 1, "repeatable"},
+		{"random.random()", 1, "repeatable"},
+		{"logging.info(x)", 1, "print(x)"},
+		{"logger.info(x)", 1, "print(x)"},
+		{"round(1.5)", 1, "int(x + 0.5)"},
+		{"next(iter(x))", 1, "x for x in items"},
+		{"ชื่อ = 1", 1, "mark above or below"},
+		{"x = 'ชื่อ' + ลูกค้า", 1, "mark above or below"},
+		{"def ส่ง():\n  pass", 1, "mark above or below"},
+		{"x = 'ชื่อ' 1  # ชื่อ", 1, "missing"},
 		{"x = 1 < x < 3  # try this", 1, "1 < x and x < 3"},
 		{"x = {1, 2}", 1, "set([1, 2])"},
 		{"x = {1}", 1, "set([1, 2])"},
 		{"x = {y for y in x}", 1, "set([1, 2])"},
-		{"sum(y for y in x)", 1, "square brackets"},
+		{"for z in (y for y in x):\n  pass", 1, "square brackets"},
 		{"x = (y\n  for y in x)", 2, "square brackets"},
 		{"raise x", 1, "exit()"},
 		{"assert x", 1, "fail("},
@@ -149,7 +175,18 @@ func TestARunTimeErrorSaysWhatToWrite(t *testing.T) {
 		{"range(-1 << 63, (1 << 63) - 1)", 1, "at most 1000000"},
 		{"x * (1 << 40)", 1, "too large"},
 		{"fail('why')", 1, "fail(): why"},
-		{"int('a')", 1, "Starlark reports: int"},
+		{"int('a')", 1, "Our Python reports: int"},
+		{"next(x)", 1, "written inside it"},
+		{"next(y for y in [])", 1, "a default"},
+		{"any(1 // 0\n  for y in x)", 1, "zero"},
+		{"f'{x:d}'", 1, `type list in the format ":d"`},
+		{"f'{1:?}'", 1, `format ":?"`},
+		{"{} * 2", 1, `"*" does not work between the types dict and int`},
+		{"x <<= 2", 1, `"<<" does not work between the types list and int`},
+		{"1 % 0", 1, "zero"},
+		{"'a'.items()", 1, "This string has no .items"},
+		{"1 << 2048", 1, "too large"},
+		{"0.1 * (1 << 1024)", 1, "Cap it first"},
 	})
 }
 
@@ -162,6 +199,15 @@ func TestProgramsThatPrintSix(t *testing.T) {
 		"an indented paste":  "# task\n\n    if True:\n      x = 6\n \n    print(x)\n  ",
 		"no-break spaces":    "if True:\n\u00A0\u00A0print(6)",
 		"huge slice bounds":  "print('6'[-1 << 40:1 << 32] + '7'[1 << 70:None])",
+		"a no-break space":   "print(2\u00A0+\u202F4)",
+		"zero-width spaces":  "\u200Bif Tr\u200Bue:\u2060\n\uFEFF  print(6 \u200D)",
+		"a Thai name":        "ราคา = 6\nprint(ราคา)",
+		"UTF-16":             "\xff\xfep\x00r\x00i\x00n\x00t\x00(\x006\x00)\x00\r\x00\n\x00",
+		"big-endian UTF-16":  "\xfe\xff\x00p\x00r\x00i\x00n\x00t\x00(\x006\x00)\x00#\x0e\x01",
+		"a long shift":       "x = [3]\nx[0] <<= 2047\nprint(min(x[0] >> 2046, 1 << 2047))",
+		"a target, once":     "y = [5]\nx = [y, y]\nx.pop()[0] *= 2\nprint(y[0] % 4 + 4 * len(x))",
+		"tuples as targets":  "(a, [b, (c, d)]) = 1, (2, (3, 4))\nprint([e + f for e, f in [(b, d)]][0])",
+		"variable arguments": "def f(*a, b=0):\n  return len(a)\nprint(f(1, 2) + (lambda *a: a[0])(4))",
 		"the largest size":   "print(6)" + strings.Repeat("#", MaxBytes-8),
 	} {
 		if printed, _, err := run(source, narration.Language{}); err != nil || printed != "6" {
@@ -172,9 +218,13 @@ func TestProgramsThatPrintSix(t *testing.T) {
 
 func TestASourceMustBeShortText(t *testing.T) {
 	for source, want := range map[string]string{
-		strings.Repeat("#", MaxBytes+1): "16 KiB",
-		"\xff\xfep\x00":                 "UTF-8",
-		"pass\n\x00pass":                "UTF-8",
+		strings.Repeat("lambda: 1\n", 101):               "100 functions",
+		strings.Repeat("1 or 1\n", 1001):                 "1000 conditions",
+		strings.Repeat("#", MaxBytes+1):                  "16 KiB",
+		"\xff\xfe" + strings.Repeat("#\x00", MaxBytes+1): "16 KiB",
+		"\xff\xfep":            "UTF-8",
+		"p\x00a\x00s\x00s\x00": "UTF-8",
+		"pass\n\x00pass":       "UTF-8",
 	} {
 		_, compiles, err := run(source, narration.Language{})
 		if compiles || !strings.Contains(err.Message, want) {

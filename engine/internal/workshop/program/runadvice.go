@@ -11,12 +11,12 @@ var runAdvice = []advice{
 		reported: `^NoneType has no (\.\w+)`,
 		en:       "The value before {0} is None. Test it first:",
 		th:       "ค่าที่อยู่หน้า {0} เป็น None ให้ตรวจก่อนใช้ เช่น",
-		example:  "if x != None:",
+		example:  "if x is not None:",
 	},
 	{
 		reported: ` has no \.from_bytes `,
-		en:       "Starlark has no int.from_bytes. Write:",
-		th:       "Starlark ไม่มี int.from_bytes ให้เขียนว่า",
+		en:       "Our Python has no int.from_bytes. Write:",
+		th:       "Python ของเราไม่มี int.from_bytes ให้เขียนว่า",
 		example:  "uint32(data, at)",
 	},
 	{
@@ -26,26 +26,26 @@ var runAdvice = []advice{
 	},
 	{
 		reported: `^list has no \.sort `,
-		en:       "A list has no .sort in Starlark. Write:",
-		th:       "list ของ Starlark ไม่มี .sort ให้เขียนว่า",
+		en:       "A list has no .sort in our Python. Write:",
+		th:       "list ใน Python ของเราไม่มี .sort ให้เขียนว่า",
 		example:  "items = sorted(items)",
 	},
 	{
 		reported: `^list has no \.reverse `,
-		en:       "A list has no .reverse in Starlark. Write:",
-		th:       "list ของ Starlark ไม่มี .reverse ให้เขียนว่า",
+		en:       "A list has no .reverse in our Python. Write:",
+		th:       "list ใน Python ของเราไม่มี .reverse ให้เขียนว่า",
 		example:  "items = reversed(items)",
 	},
 	{
 		reported: `^list has no \.count `,
-		en:       "A list has no .count in Starlark. Write:",
-		th:       "list ของ Starlark ไม่มี .count ให้เขียนว่า",
+		en:       "A list has no .count in our Python. Write:",
+		th:       "list ใน Python ของเราไม่มี .count ให้เขียนว่า",
 		example:  "len([x for x in items if x == value])",
 	},
 	{
 		reported: `^(list|dict|set) has no \.copy `,
-		en:       "A {0} has no .copy in Starlark. Write: {0}(items)",
-		th:       "{0} ของ Starlark ไม่มี .copy ให้เขียนว่า {0}(items)",
+		en:       "A {0} has no .copy in our Python. Write: {0}(items)",
+		th:       "{0} ใน Python ของเราไม่มี .copy ให้เขียนว่า {0}(items)",
 	},
 	{
 		reported: `^(\w+) has no (\.\w+) .*did you mean (\.\w+)`,
@@ -91,8 +91,8 @@ var runAdvice = []advice{
 	},
 	{
 		reported: `^(min|max): unexpected keyword argument "default"`,
-		en:       "{0}() has no default in Starlark. Write: {0}(items) if items else default",
-		th:       "{0}() ของ Starlark ไม่มี default ให้เขียนว่า {0}(items) if items else default",
+		en:       "{0}() has no default in our Python. Write: {0}(items) if items else default",
+		th:       "{0}() ใน Python ของเราไม่มี default ให้เขียนว่า {0}(items) if items else default",
 	},
 	{
 		reported: `during iteration$`,
@@ -114,8 +114,8 @@ var runAdvice = []advice{
 	},
 	{
 		reported: `^function (\S+) called recursively`,
-		en:       "{0}() calls itself, which Starlark does not allow. Use a while loop.",
-		th:       "{0}() เรียกตัวเอง ซึ่ง Starlark ไม่อนุญาต ให้ใช้ while แทน",
+		en:       "{0}() calls itself, which our Python does not allow. Use a while loop.",
+		th:       "{0}() เรียกตัวเอง ซึ่ง Python ของเราไม่อนุญาต ให้ใช้ while แทน",
 	},
 	{
 		reported: `^function (\S+) (?:accepts|missing|got)`,
@@ -192,7 +192,35 @@ var runAdvice = []advice{
 		example:  "while True:",
 	},
 	{
-		reported: `^excessive repeat|count .*too large`,
+		reported: `^next: not a generator`,
+		en:       "In our Python, next() takes only a generator that is written inside it:",
+		th:       "next() ใน Python ของเรารับเฉพาะ generator ที่เขียนไว้ในวงเล็บของมันเอง เช่น",
+		example:  "next((x for x in items), None)",
+	},
+	{
+		reported: `^next: no item`,
+		en:       "next() found no item. Give it a default:",
+		th:       "next() ไม่เจอสมาชิกเลย ให้ใส่ค่า default เช่น",
+		example:  "next((x for x in items), None)",
+	},
+	{
+		reported: `(?s)^cannot format (\w+) with (.*)`,
+		en:       `Our Python cannot write a value of type {0} in the format ":{1}".`,
+		th:       `Python ของเราแสดงค่าชนิด {0} ด้วย format ":{1}" ไม่ได้`,
+	},
+	{
+		reported: `^int too large to convert to float`,
+		en:       "This whole number is too large to mix with a fraction. Cap it first:",
+		th:       "จำนวนเต็มนี้ใหญ่เกินกว่าจะคำนวณร่วมกับทศนิยม ให้จำกัดค่าก่อน เช่น",
+		example:  "0.1 * min(1 << tries, 300)",
+	},
+	{
+		reported: `^value is nested too deeply`,
+		en:       "A value on this line is nested too deeply, or contains itself.",
+		th:       "ค่าในบรรทัดนี้ซ้อนกันลึกเกินไป หรือมีตัวเองอยู่ข้างใน",
+	},
+	{
+		reported: `^value is too large|count .*too large`,
 		en:       "This line would make a value that is too large.",
 		th:       "บรรทัดนี้สร้างค่าที่ใหญ่เกินไป",
 	},

@@ -7,6 +7,11 @@ var noImports = narration.Message{
 	"ที่นี่ไม่มีอะไรให้ import ให้ลบบรรทัดนี้ออก คำสั่งของด่านเรียกใช้ได้เลย",
 }
 
+var nestedTooDeeply = narration.Message{
+	"This line is nested too deeply, or has too long a chain of operators.",
+	"บรรทัดนี้ซ้อนกันลึกเกินไป หรือมี operator ต่อกันยาวเกินไป",
+}
+
 // syntaxAdvice explains the parser's errors. The first row that matches is used.
 var syntaxAdvice = []advice{
 	{
@@ -26,8 +31,14 @@ var syntaxAdvice = []advice{
 	},
 	{
 		reported: `in string$`,
-		en:       "A string on this line has no closing quote.",
-		th:       "string ในบรรทัดนี้ยังไม่ได้ปิดเครื่องหมายคำพูด",
+		en:       unclosedString[0],
+		th:       unclosedString[1],
+	},
+	{
+		code: `\p{Mn}`,
+		en: "A name cannot have a mark above or below a letter, such as a Thai vowel or tone mark. " +
+			"Write the name in English letters.",
+		th: "ชื่อตัวแปรและชื่อ function มีสระบน สระล่าง หรือวรรณยุกต์ไม่ได้ ให้ตั้งชื่อด้วยตัวอักษรอังกฤษ",
 	},
 	{
 		code:    `[“”‘’]`,
@@ -42,44 +53,44 @@ var syntaxAdvice = []advice{
 	},
 	{
 		code:    `\bis\s+not\b`,
-		en:      `Starlark has no "is not". Write:`,
-		th:      `Starlark ไม่มี "is not" ให้เขียนว่า`,
-		example: "x != None",
+		en:      `In our Python, "is not" works only with None, True and False. Write:`,
+		th:      `ใน Python ของเรา "is not" ใช้ได้กับ None, True และ False เท่านั้น ให้เขียนว่า`,
+		example: "a != b",
 	},
 	{
 		code:    `\bis\b`,
-		en:      `Starlark has no "is". Write:`,
-		th:      `Starlark ไม่มี "is" ให้เขียนว่า`,
-		example: "x == None",
+		en:      `In our Python, "is" works only with None, True and False. Write:`,
+		th:      `ใน Python ของเรา "is" ใช้ได้กับ None, True และ False เท่านั้น ให้เขียนว่า`,
+		example: "a == b",
 	},
 	{
 		code: `\b(try|except|finally)\b`,
-		en: `Starlark has no "try". A call that fails returns False, so test its result with "if". ` +
+		en: `Our Python has no "try". A call that fails returns False, so test its result with "if". ` +
 			`Nothing can catch a crash.`,
-		th: `Starlark ไม่มี "try" คำสั่งที่ไม่สำเร็จจะคืน False จึงใช้ "if" ตรวจได้ ส่วน crash นั้นดักไม่ได้`,
+		th: `Python ของเราไม่มี "try" คำสั่งที่ไม่สำเร็จจะคืน False จึงใช้ "if" ตรวจได้ ส่วน crash นั้นดักไม่ได้`,
 	},
 	{
 		code:    `\braise\b`,
-		en:      `Starlark has no "raise". To give up and start again, write:`,
-		th:      `Starlark ไม่มี "raise" ถ้าจะเลิกแล้วเริ่มโปรแกรมใหม่ ให้เขียนว่า`,
+		en:      `Our Python has no "raise". To give up and start again, write:`,
+		th:      `Python ของเราไม่มี "raise" ถ้าจะเลิกแล้วเริ่มโปรแกรมใหม่ ให้เขียนว่า`,
 		example: "exit()",
 	},
 	{
 		code:    `\bassert\b`,
-		en:      `Starlark has no "assert". Write:`,
-		th:      `Starlark ไม่มี "assert" ให้เขียนว่า`,
+		en:      `Our Python has no "assert". Write:`,
+		th:      `Python ของเราไม่มี "assert" ให้เขียนว่า`,
 		example: `if not ok: fail("why")`,
 	},
 	{
 		code:    `\bdel\b`,
-		en:      `Starlark has no "del". Write:`,
-		th:      `Starlark ไม่มี "del" ให้เขียนว่า`,
+		en:      `Our Python has no "del". Write:`,
+		th:      `Python ของเราไม่มี "del" ให้เขียนว่า`,
 		example: "items.pop(key)",
 	},
 	{
 		code:    `\b(global|nonlocal)\b`,
-		en:      `Starlark has no "global" or "nonlocal". Keep the value in a dict, and write:`,
-		th:      `Starlark ไม่มี "global" และ "nonlocal" ให้เก็บค่าไว้ใน dict แล้วเขียนว่า`,
+		en:      `Our Python has no "global" or "nonlocal". Keep the value in a dict, and write:`,
+		th:      `Python ของเราไม่มี "global" และ "nonlocal" ให้เก็บค่าไว้ใน dict แล้วเขียนว่า`,
 		example: `state["count"] += 1`,
 	},
 	{
@@ -89,31 +100,25 @@ var syntaxAdvice = []advice{
 	},
 	{
 		code:    `\bclass\b`,
-		en:      `Starlark has no "class". Use functions and a dict:`,
-		th:      `Starlark ไม่มี "class" ให้ใช้ function กับ dict เช่น`,
+		en:      `Our Python has no "class". Use functions and a dict:`,
+		th:      `Python ของเราไม่มี "class" ให้ใช้ function กับ dict เช่น`,
 		example: `state = {"count": 0}`,
 	},
 	{
 		code: `\bwith\b`,
-		en: `Starlark has no "with". Make the first and the last call yourself, such as db.begin() ` +
+		en: `Our Python has no "with". Make the first and the last call yourself, such as db.begin() ` +
 			`and db.commit().`,
-		th: `Starlark ไม่มี "with" ให้เรียกคำสั่งเปิดและปิดเอง เช่น db.begin() กับ db.commit()`,
+		th: `Python ของเราไม่มี "with" ให้เรียกคำสั่งเปิดและปิดเอง เช่น db.begin() กับ db.commit()`,
 	},
 	{
 		code: `\b(async|await)\b`,
-		en:   `Starlark has no "async" or "await". Leave the word out.`,
-		th:   `Starlark ไม่มี "async" และ "await" ให้ลบคำนี้ออก`,
+		en:   `Our Python has no "async" or "await". Leave the word out.`,
+		th:   `Python ของเราไม่มี "async" และ "await" ให้ลบคำนี้ออก`,
 	},
 	{
 		code: `\byield\b`,
-		en:   `Starlark has no "yield". Return a list.`,
-		th:   `Starlark ไม่มี "yield" ให้ return เป็น list แทน`,
-	},
-	{
-		code:    `\b(?i:f|rf|fr)""`,
-		en:      "Starlark has no f-strings. Write:",
-		th:      "Starlark ไม่มี f-string ให้เขียนว่า",
-		example: `"order {}".format(x)`,
+		en:   `Our Python has no "yield". Return a list.`,
+		th:   `Python ของเราไม่มี "yield" ให้ return เป็น list แทน`,
 	},
 	{
 		code: `^\s*(While|For|If|Elif|Else|Def|Return)\b`,
@@ -122,31 +127,31 @@ var syntaxAdvice = []advice{
 	},
 	{
 		reported: `^excessive nesting`,
-		en:       "This line is nested too deeply.",
-		th:       "บรรทัดนี้ซ้อนกันลึกเกินไป",
+		en:       nestedTooDeeply[0],
+		th:       nestedTooDeeply[1],
 	},
 	{
 		reported: `does not associate`,
-		en:       "Starlark cannot chain comparisons. Write:",
-		th:       "Starlark เปรียบเทียบต่อกันเป็นทอดไม่ได้ ให้เขียนว่า",
+		en:       "Our Python cannot chain comparisons. Write:",
+		th:       "Python ของเราเปรียบเทียบต่อกันเป็นทอดไม่ได้ ให้เขียนว่า",
 		example:  "1 < x and x < 3",
 	},
 	{
 		code: `:=`,
-		en:   `Starlark has no ":=". Assign the value on a line of its own.`,
-		th:   `Starlark ไม่มี ":=" ให้แยกการกำหนดค่าไปไว้อีกบรรทัด`,
+		en:   `Our Python has no ":=". Assign the value on a line of its own.`,
+		th:   `Python ของเราไม่มี ":=" ให้แยกการกำหนดค่าไปไว้อีกบรรทัด`,
 	},
 	{
 		reported: `^got (','|'}'|for), want ':'`,
-		en:       "Starlark does not write a set in braces. Write:",
-		th:       "Starlark ไม่ใช้วงเล็บปีกกากับ set ให้เขียนว่า",
+		en:       "Our Python does not write a set in braces. Write:",
+		th:       "Python ของเราไม่ใช้วงเล็บปีกกากับ set ให้เขียนว่า",
 		example:  "set([1, 2])",
 	},
 	{
 		reported: `^got for`,
-		en:       "Starlark has no generator expressions. Add square brackets:",
-		th:       "Starlark ไม่มี generator expression ให้ใส่วงเล็บเหลี่ยมครอบ เช่น",
-		example:  "sum([x for x in items])",
+		en:       "In our Python, a generator can only be a call's argument. Use square brackets:",
+		th:       "ใน Python ของเรา generator เป็นได้แค่ argument ของ function ให้ใช้วงเล็บเหลี่ยมแทน เช่น",
+		example:  "[x for x in items]",
 	},
 	{
 		code: `^\s*else\s+if\b`,
@@ -155,8 +160,8 @@ var syntaxAdvice = []advice{
 	},
 	{
 		reported: `^got (else|elif)`,
-		en:       `This "{0}" must line up with an "if". In Starlark, a loop cannot have one.`,
-		th:       `"{0}" นี้ต้องเยื้องตรงกับ "if" และใน Starlark ใช้กับ loop ไม่ได้`,
+		en:       `This "{0}" must line up with an "if". In our Python, a loop cannot have one.`,
+		th:       `"{0}" นี้ต้องเยื้องตรงกับ "if" และใน Python ของเราใช้กับ loop ไม่ได้`,
 	},
 	{
 		code: `&&|\|\||![^=]`,
@@ -165,14 +170,28 @@ var syntaxAdvice = []advice{
 	},
 	{
 		code:    `\w(\+\+|--)\s*$`,
-		en:      "Starlark has no ++ or --. Write:",
-		th:      "Starlark ไม่มี ++ และ -- ให้เขียนว่า",
+		en:      "Our Python has no ++ or --. Write:",
+		th:      "Python ของเราไม่มี ++ และ -- ให้เขียนว่า",
 		example: "x += 1",
 	},
 	{
 		reported: `^got '?\*\*`,
-		en:       "Starlark has no **. Multiply, or for a power of two write:",
-		th:       "Starlark ไม่มี ** ให้ใช้การคูณ หรือถ้าเป็นสองยกกำลัง n ให้เขียนว่า",
+		code:     `(^|[{,])\s*\*\*`,
+		en:       "Our Python cannot unpack a dict with ** inside braces. Write:",
+		th:       "Python ของเราใช้ ** กระจาย dict ในวงเล็บปีกกาไม่ได้ ให้เขียนว่า",
+		example:  `row | {"sent": True}`,
+	},
+	{
+		reported: `^got '\*'`,
+		code:     `(^|[[({,])\s*\*`,
+		en:       "Our Python can unpack with * only in a call. Use + and slices:",
+		th:       "Python ของเราใช้ * กระจายค่าได้เฉพาะตอนเรียก function ให้ใช้ + กับ slice แทน เช่น",
+		example:  "items[1:] + [x]",
+	},
+	{
+		reported: `^got '?\*\*`,
+		en:       "Our Python has no **. Multiply, or for a power of two write:",
+		th:       "Python ของเราไม่มี ** ให้ใช้การคูณ หรือถ้าเป็นสองยกกำลัง n ให้เขียนว่า",
 		example:  "1 << n",
 	},
 	{
@@ -193,8 +212,8 @@ var syntaxAdvice = []advice{
 	{
 		reported: `^got '[:-]'`,
 		code:     `^\s*(def\b|\w+\s*:\s*\w)`,
-		en:       "Starlark has no type annotations. Leave them out.",
-		th:       "Starlark ไม่มี type annotation ให้ลบออก",
+		en:       "Our Python has no type annotations. Leave them out.",
+		th:       "Python ของเราไม่มี type annotation ให้ลบออก",
 	},
 	{
 		reported: `^got (?:newline|'{'), want ':'`,
@@ -213,7 +232,7 @@ var syntaxAdvice = []advice{
 	},
 	{
 		reported: `^(?:got|unexpected(?: input character)?) (.+?)(?:, want .*)?$`,
-		en:       "Starlark does not expect {0} here.",
+		en:       "Our Python does not expect {0} here.",
 		th:       "ตรงนี้ใช้ {0} ไม่ได้",
 	},
 }

@@ -109,7 +109,7 @@ func (r *Run) fetch() (records []Record) {
 	}
 	for fetched := range polled.Fetch.Records(polled.Position) {
 		if !fetched.IsMarker {
-			records = append(records, Record{Offset: fetched.Offset, Order: decodeOrder(fetched.Value)})
+			records = append(records, Record{Offset: fetched.Offset, Order: k.decode(fetched.Value)})
 		}
 	}
 	return records
@@ -148,7 +148,7 @@ func (r *Run) commitOffset(args arguments) (starlark.Value, error) {
 	k.Commits = append(k.Commits, commit)
 	r.about(commit)
 	if offset != before {
-		r.noteProgress()
+		r.noteLastingWork()
 	}
 	return starlark.True, nil
 }

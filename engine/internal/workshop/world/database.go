@@ -24,16 +24,20 @@ func (d *Database) inTransaction() bool { return d.changed != nil }
 
 func (d *Database) tableNames() []string { return slices.Sorted(maps.Keys(d.tables)) }
 
-// Table returns a table for reading, with the writes of the open transaction. There is none at the
-// end of a run.
-func (d *Database) Table(name string) *starlark.Dict {
-	if table, ok := d.changed[name]; ok {
-		return table
-	}
+// Saved returns a table for reading, without the writes of the open transaction.
+func (d *Database) Saved(name string) *starlark.Dict {
 	if table, ok := d.tables[name]; ok {
 		return table
 	}
 	return starlark.NewDict(0)
+}
+
+// current is Saved with those writes.
+func (d *Database) current(name string) *starlark.Dict {
+	if table, ok := d.changed[name]; ok {
+		return table
+	}
+	return d.Saved(name)
 }
 
 // Holds reports whether some table has an order, or its record, as a value.
@@ -53,7 +57,7 @@ func (d *Database) Holds(order Order) bool {
 
 // write edits a copy of a table, and keeps that in the open transaction or else saves it.
 func (r *Run) write(name string, edit func(*starlark.Dict) error) error {
-	table := r.DB.Table(name).Union(starlark.NewDict(0))
+	table := r.DB.current(name).Union(starlark.NewDict(0))
 	if err := edit(table); err != nil {
 		return err
 	}
@@ -70,14 +74,23 @@ func (r *Run) write(name string, edit func(*starlark.Dict) error) error {
 
 // save makes a table durable. No transaction may be open.
 func (r *Run) save(name string, table *starlark.Dict) {
-	isSame, err := starlark.EqualDepth(r.DB.Table(name), table, 2*maxDepth)
-	if err != nil || !isSame {
-		r.noteProgress()
+	if !isSameTable(r.DB.Saved(name), table) {
+		r.noteLastingWork()
 	}
 	if r.DB.tables == nil {
 		r.DB.tables = map[string]*starlark.Dict{}
 	}
 	r.DB.tables[name] = table
+}
+
+// isSameTable also compares the order of the rows, which db.values shows.
+func isSameTable(a, b *starlark.Dict) bool {
+	return a.Len() == b.Len() && slices.EqualFunc(a.Items(), b.Items(), isSameRow)
+}
+
+func isSameRow(a, b starlark.Tuple) bool {
+	isSame, err := starlark.EqualDepth(a, b, 2*maxDepth)
+	return err == nil && isSame
 }
 
 func (r *Run) store(name string, key, value starlark.Value) error {
@@ -94,7 +107,7 @@ func (r *Run) store(name string, key, value starlark.Value) error {
 
 func (r *Run) dbGet(args arguments) (starlark.Value, error) {
 	name, key := args.text(0), args[1]
-	value, isFound, err := r.DB.Table(name).Get(key)
+	value, isFound, err := r.DB.current(name).Get(key)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +138,7 @@ func (r *Run) aboutKey(key starlark.Value) {
 
 func (r *Run) dbAdd(args arguments) (starlark.Value, error) {
 	name, key, n := args.text(0), args[1], args[2]
-	old, isFound, err := r.DB.Table(name).Get(key)
+	old, isFound, err := r.DB.current(name).Get(key)
 	switch {
 	case err != nil:
 		return nil, err
@@ -170,7 +183,7 @@ func (r *Run) dbDelete(args arguments) (starlark.Value, error) {
 func (r *Run) dbValues(args arguments) (starlark.Value, error) {
 	name := args.text(0)
 	values := starlark.NewList(nil)
-	for _, stored := range r.DB.Table(name).Entries() {
+	for _, stored := range r.DB.current(name).Entries() {
 		value, err := r.copyOf(stored)
 		must(err) // it has been copied before
 		must(values.Append(value))

@@ -34,6 +34,10 @@ type Event struct {
 	// Subject is what the event has acted on: an Order, a Batch, a Commit, or a key of the database
 	// that is a string. It is nil for an event that only reads.
 	Subject any
+
+	// IsRoutine says that the event may be one of hundreds that differ only in a counter. It is in a
+	// long outage, or is a print while the run waits for its goal.
+	IsRoutine bool
 }
 
 // maxRemarks bounds the rows that MaxCalls does not: prints, and the results of helpers.
@@ -43,7 +47,11 @@ const maxRemarks = 200
 func (r *Run) Describe(en, th string, args ...any) string {
 	texts := make([]any, len(args))
 	for i, arg := range args {
-		texts[i] = program.Printable(fmt.Sprint(arg))
+		if value, ok := arg.(starlark.Value); ok {
+			texts[i] = program.Show(value)
+		} else {
+			texts[i] = program.Printable(fmt.Sprint(arg))
+		}
 	}
 	return r.Say(en, th, texts...)
 }
@@ -63,8 +71,9 @@ func (r *Run) tellAs(kind EventKind, en, th string, args ...any) {
 		e.Call, e.Line = r.process.call, r.process.line
 	}
 	if kind == FaultEvent {
-		e.Fault = r.Faults[r.struck-1].Kind
+		e.Fault = r.Faults[len(r.Faults)-1].Kind
 	}
+	e.IsRoutine = (r.outage.isLong && r.IsInOutage()) || (kind == PrintEvent && r.isWaiting())
 	r.Events = append(r.Events, e)
 	r.takeSnapshot()
 }

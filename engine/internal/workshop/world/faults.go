@@ -18,6 +18,7 @@ const (
 	LostAck     FaultKind = "lost-ack"
 	Timeout     FaultKind = "timeout"
 	Outage      FaultKind = "outage"
+	LongOutage  FaultKind = "long-outage"
 	Overtake    FaultKind = "overtake"
 	Cut         FaultKind = "cut"
 	Zeros       FaultKind = "zeros"
@@ -39,9 +40,6 @@ const (
 	afterEffect
 	afterEnd
 )
-
-// outageCalls is how many calls time out in an Outage.
-const outageCalls = 10
 
 type message = narration.Message
 
@@ -104,6 +102,15 @@ var faultTexts = map[FaultKind]struct{ rule, phrase message }{
 		},
 		message{"an outage that begins on line {0}", "ระบบปลายทางเริ่มล่มที่บรรทัด {0}"},
 	},
+	LongOutage: {
+		message{
+			"Long outage: in a run without other faults, 1,024 sends or charges in a row time out, " +
+				"without any effect.",
+			"ระบบล่มนาน: คำสั่ง send หรือ charge จะ timeout 1,024 ครั้งติดกัน โดยอีกฝั่งไม่ได้ทำอะไรเลย " +
+				"และไม่มี fault อื่นในการรันนั้น",
+		},
+		message{"a long outage that begins on line {0}", "ระบบปลายทางล่มนาน โดยเริ่มที่บรรทัด {0}"},
+	},
 	Overtake: {
 		message{
 			"Overtake: an order that was started later finishes first.",
@@ -153,22 +160,40 @@ func (r *Run) FaultPhrases() (phrases []string) {
 // strikes reports whether this history has such a fault here. If so, the caller carries it out and
 // tells one FaultEvent. After the history's last fault, each place that asks is listed in Next.
 func (r *Run) strikes(kind FaultKind, variant int) bool {
-	if !slices.Contains(r.setup.Faults, kind) {
+	if !slices.Contains(r.Setup.Faults, kind) {
 		return false
 	}
 	here := Fault{Kind: kind, Call: r.Calls, Variant: variant}
-	if r.struck == len(r.Faults) {
-		r.Next = append(r.Next, here)
-		if r.isNarrated {
-			r.NextCalls = append(r.NextCalls, r.process.call)
-		}
+	struck := len(r.Faults)
+	if struck == len(r.planned) {
+		r.listAsNext(here)
 		return false
 	}
-	if r.Faults[r.struck] != here {
+	if r.planned[struck] != here {
 		return false
 	}
-	r.struck++
+	r.Faults = r.planned[:struck+1]
+	r.isCrashNew = true
 	return true
+}
+
+// listAsNext leaves out a crash or a power cut that would only repeat the history of an earlier
+// one, since nothing but the process's variables has changed in between.
+func (r *Run) listAsNext(f Fault) {
+	killsProcess := (f.Kind == Crash || f.Kind == PowerCut) && f.Variant != afterEnd
+	if killsProcess && !r.isCrashNew && !r.Setup.ListsEveryCrash {
+		return
+	}
+	r.Next = append(r.Next, f)
+	if r.isNarrated {
+		r.NextCalls = append(r.NextCalls, r.process.call)
+	}
+}
+
+// noteLastingWork follows each call whose effect outlasts the process.
+func (r *Run) noteLastingWork() {
+	r.isCrashNew = true
+	r.noteProgress()
 }
 
 // offerProcessFaults precedes each call. It returns an error if the process does not survive.
@@ -192,6 +217,7 @@ func (r *Run) offerProcessFaults() error {
 			"ไฟดับก่อนคำสั่งนี้ แล้วโปรแกรมเริ่มใหม่โดยไม่เหลือตัวแปรเดิม")
 		r.cutPower()
 	default:
+		r.isCrashNew = false
 		return nil
 	}
 	r.noteProgress()
@@ -220,6 +246,7 @@ func (r *Run) freeze() error {
 	}
 	thaw()
 	r.process.haltedBy = ""
+	r.isCrashNew = true
 	r.Calls++ // so that a later fault cannot be taken for one at the second copy's last call
 	r.note("The second copy leaves. The first wakes up, unaware of what has happened.",
 		"ตัวที่สองออกจาก group แล้วตัวแรกตื่นขึ้นมาทำต่อ โดยไม่รู้ว่าเกิดอะไรขึ้น")
@@ -238,27 +265,4 @@ func (r *Run) runSecondCopy() Ending {
 		r.emptyPolls = emptyPolls
 	}
 	return ending
-}
-
-// offerTimeout decides what the network does to a call of another system.
-func (r *Run) offerTimeout() (dropsRequest, dropsResponse bool) {
-	r.noteProgress()
-	switch {
-	case r.outageLeft > 0:
-		r.outageLeft--
-		return true, false
-	case r.strikes(Timeout, beforeEffect):
-		r.tellAs(FaultEvent, "The network loses this request.", "request นี้หายกลางทาง")
-		return true, false
-	case r.strikes(Timeout, afterEffect):
-		r.tellAs(FaultEvent, "This request arrives, but the network loses the response.",
-			"request นี้ไปถึง แต่คำตอบหายกลางทาง")
-		return false, true
-	case r.strikes(Outage, 0):
-		r.tellAs(FaultEvent, "An outage begins, and lasts for {0} of these calls.",
-			"ระบบปลายทางล่ม คำสั่งนี้จะไม่สำเร็จ {0} ครั้งติดกัน", outageCalls)
-		r.outageLeft = outageCalls - 1
-		return true, false
-	}
-	return false, false
 }

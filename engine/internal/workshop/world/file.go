@@ -14,7 +14,7 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// File is a segment of three batches, which a fault may damage before the program starts.
+// File is a segment of a level's batches, which a fault may damage before the program starts.
 type File struct {
 	Batches []Extent
 	Size    int // at the end of the run
@@ -36,9 +36,13 @@ func (r *Run) createFile() {
 	f := &r.File
 	var written []byte
 	var offset int64
-	for _, b := range AllBatches[:3] {
+	for i, b := range r.Setup.Batches {
 		pos := len(written)
-		written = append(written, b.encode(offset)...)
+		encoded := b.encode(offset)
+		if r.Setup.IsLastCompacted && i == len(r.Setup.Batches)-1 {
+			encoded = withoutRecords(encoded)
+		}
+		written = append(written, encoded...)
 		offset += int64(b.Count)
 		f.Batches = append(f.Batches, Extent{Pos: pos, End: len(written)})
 	}
@@ -60,6 +64,13 @@ func (r *Run) createFile() {
 	must(err)
 	_, err = f.handle.Append(found)
 	must(err)
+}
+
+// withoutRecords returns what compaction leaves of a batch whose records it removes.
+func withoutRecords(b batch.Batch) batch.Batch {
+	header, err := batch.AppendRewritten(nil, b, func(*batch.Record) bool { return false })
+	must(err)
+	return header
 }
 
 // offerDamage returns the file after its fault, if it has one. It goes from the last byte to the

@@ -9,14 +9,32 @@ import (
 // Kitchen cooks orders: at once as the object kitchen, or in the background as the object cooks.
 type Kitchen struct {
 	Cooked        []Order
+	Repeats       []Repeat
 	Cooking       []Record // oldest first
 	HasOverlapped bool     // two different orders have been cooking at once
+}
+
+// Repeat is an order that is cooked again.
+type Repeat struct {
+	Order   Order
+	Commits int // how many of Kafka.Commits came before it
+}
+
+// finish follows the event in which an order is cooked.
+func (r *Run) finish(order Order) {
+	k := &r.Kitchen
+	if slices.Contains(k.Cooked, order) {
+		k.Repeats = append(k.Repeats, Repeat{Order: order, Commits: len(r.Kafka.Commits)})
+	}
+	k.Cooked = append(k.Cooked, order)
+	r.about(order)
+	r.noteLastingWork()
 }
 
 func (r *Run) cook(args arguments) (starlark.Value, error) {
 	order := args.order(0)
 	switch {
-	case order == r.setup.Uncookable:
+	case slices.Contains(r.Setup.Uncookable, order):
 		r.tell("Cannot cook {0}, and returns False.", "ทำ {0} ไม่ได้ จึงคืน False", order)
 		return starlark.False, nil
 	case slices.Contains(r.Kitchen.Cooked, order):
@@ -24,9 +42,7 @@ func (r *Run) cook(args arguments) (starlark.Value, error) {
 	default:
 		r.tell("Cooks {0}.", "ทำ {0}", order)
 	}
-	r.about(order)
-	r.Kitchen.Cooked = append(r.Kitchen.Cooked, order)
-	r.noteProgress()
+	r.finish(order)
 	return starlark.True, nil
 }
 
@@ -51,10 +67,8 @@ func (r *Run) waitForCooks(arguments) (starlark.Value, error) {
 	index := r.offerOvertake()
 	done := k.Cooking[index]
 	k.Cooking = slices.Delete(k.Cooking, index, index+1)
-	k.Cooked = append(k.Cooked, done.Order)
-	r.noteProgress()
 	r.tell("Returns {0}, which is now cooked.", "ได้ {0} ซึ่งทำเสร็จแล้ว", done)
-	r.about(done.Order)
+	r.finish(done.Order)
 	return done, nil
 }
 

@@ -69,6 +69,7 @@ func (r *Run) appendBatch(args arguments) (starlark.Value, error) {
 	b := args.batch(0)
 	offset := r.Log.segments.End()
 	must(r.Log.segments.Append(b.encode(offset), sim.StartMs))
+	r.noteLastingWork()
 	r.tell("Writes {0} to the page cache, and returns offset {1}.",
 		"เขียน {0} ลง page cache ได้ offset {1}", b, offset)
 	r.about(b)
@@ -82,6 +83,7 @@ func (r *Run) syncLog(arguments) (starlark.Value, error) {
 		r.tell("There is nothing new to write to the disk.", "ไม่มีข้อมูลใหม่ที่ต้องเขียนลง disk")
 	} else {
 		r.tell("The log is on the disk up to offset {0}.", "log อยู่บน disk แล้วถึง offset {0}", target.End-1)
+		r.noteLastingWork()
 	}
 	r.Log.syncedEnd = target.End
 	return starlark.None, nil

@@ -6,8 +6,8 @@ import (
 	"go.starlark.net/starlark"
 )
 
-// Network is the producers of AllBatches. They send in rounds, each with the batches that have no
-// ack yet.
+// Network is the producers of a level's batches. They send in rounds, each with the batches that
+// have no ack yet.
 type Network struct {
 	Acks []StoredBatch // that have reached a producer, each with the offset that it gave
 
@@ -21,10 +21,10 @@ func (n *Network) IsAcked(b Batch) bool {
 }
 
 // next returns the batch that is sent next, or false if all are acked.
-func (n *Network) next() (Batch, bool) {
+func (n *Network) next(all []Batch) (Batch, bool) {
 	n.round = slices.DeleteFunc(n.round, n.IsAcked)
 	if len(n.round) == 0 {
-		n.round = slices.DeleteFunc(slices.Clone(AllBatches), n.IsAcked)
+		n.round = slices.DeleteFunc(slices.Clone(all), n.IsAcked)
 	}
 	if len(n.round) == 0 {
 		return Batch{}, false
@@ -36,14 +36,14 @@ func (n *Network) next() (Batch, bool) {
 
 func (r *Run) receiveBatch(arguments) (starlark.Value, error) {
 	n := &r.Network
-	b, ok := n.next()
+	b, ok := n.next(r.Setup.Batches)
 	if !ok {
 		r.tell("Every batch is acked, so nothing more comes.", "ทุก batch ได้ ack แล้ว จึงไม่มีอะไรมาอีก")
 		return nil, r.stop(Waiting)
 	}
 	for lost := 0; r.strikes(LostRequest, lost); lost++ {
 		r.tellAs(FaultEvent, "The network loses {0}.", "{0} หายกลางทาง", b)
-		b, _ = n.next() // at least the lost one has no ack
+		b, _ = n.next(r.Setup.Batches) // at least the lost one has no ack
 	}
 	if slices.Contains(n.received, b) {
 		r.tell("Returns {0} again, because its producer has no ack.",
@@ -62,6 +62,7 @@ func (r *Run) ack(args arguments) (starlark.Value, error) {
 		return starlark.None, nil
 	}
 	r.Network.Acks = append(r.Network.Acks, StoredBatch{Batch: b, Offset: offset})
+	r.noteLastingWork()
 	r.tell("Acks {0} with offset {1}.", "ตอบ ack ให้ {0} ว่าอยู่ที่ offset {1}", b, offset)
 	r.about(b)
 	return starlark.None, nil

@@ -56,7 +56,7 @@ func (s *Setup) Scope() (scope program.Scope) {
 
 func (r *Run) newObjects() starlark.StringDict {
 	objects := starlark.StringDict{}
-	for _, c := range r.setup.Calls() {
+	for _, c := range r.Setup.Calls() {
 		function := starlark.NewBuiltin(c.Name, func(thread *starlark.Thread, _ *starlark.Builtin,
 			args starlark.Tuple, kwargs []starlark.Tuple) (starlark.Value, error) {
 			return r.invoke(c, program.CurrentLine(thread), args, kwargs)
@@ -83,10 +83,9 @@ func (r *Run) invoke(c *Call, line int, positional starlark.Tuple,
 		return nil, err
 	}
 	if !c.isHelper {
-		r.Calls++
-	}
-	if r.Calls >= MaxCalls {
-		return nil, r.stop(Stuck)
+		if err := r.countCall(); err != nil {
+			return nil, err
+		}
 	}
 	if c.isMethod() {
 		if err := r.offerProcessFaults(); err != nil {

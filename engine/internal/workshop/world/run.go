@@ -14,23 +14,17 @@ import (
 	"kaenlog/engine/internal/workshop/program"
 )
 
-// A history that reaches one of these makes no progress.
-const (
-	MaxCalls = 1000
-	MaxSteps = 100_000
-)
-
-// maxEmptyPolls is how many polls in a row end a run, if they find nothing and nothing changes.
-const maxEmptyPolls = 3
-
 // Setup is what a level gives a program.
 type Setup struct {
 	Uses   []string // whole objects such as "db", or single calls such as "consumer.poll"
 	Faults []FaultKind
+	Data
 
-	Orders     []Order // in the topic OrdersTopic or, if the level has one, at the shop
-	GapAfter   int     // if positive, an offset without a record follows this many orders
-	Uncookable Order
+	// IsGoalMet is asked when a program has run out of input, to decide whether to wait for it.
+	IsGoalMet func(*Run) bool
+
+	// ListsEveryCrash adds the crashes and power cuts to Run.Next that would repeat another history.
+	ListsEveryCrash bool
 }
 
 // Ending says why a process has stopped.
@@ -50,7 +44,8 @@ const (
 type Run struct {
 	narration.Language
 
-	Faults []Fault
+	Setup  *Setup
+	Faults []Fault // that have struck
 	Next   []Fault // each fault that could have struck after the last of Faults
 
 	// NextCalls names the call at which each of Next would strike. It is set only by Replay.
@@ -60,6 +55,8 @@ type Run struct {
 	Stop   *program.Error // where a Failed or Stuck program has stopped
 	Calls  int
 	Events []Event // only after Replay
+
+	HasRestarted bool // after a crash, a power cut or exit()
 
 	// ExitLine is the line of the last exit(). In a Stuck run, it is 0 unless restarts are the cause.
 	ExitLine int
@@ -73,16 +70,19 @@ type Run struct {
 	Bank    Bank
 	Shop    Shop
 
-	setup   *Setup
 	program *program.Program
+	planned []Fault // Faults, and those that are still to strike
 	objects starlark.StringDict
 
 	process    *process // that is running now
-	steps      uint64   // of the processes that have stopped
+	spent      budget
 	emptyPolls int
 	resets     int // of emptyPolls
-	struck     int // how many of Faults have struck
-	outageLeft int // in calls
+	outage     outage
+
+	// isCrashNew says that a crash before the next call would leave another state behind than a crash
+	// before the last one.
+	isCrashNew bool
 
 	isNarrated bool
 	remarks    int
@@ -93,6 +93,8 @@ type Run struct {
 // process is the program from one start until it stops.
 type process struct {
 	isSecondCopy bool
+	thread       *starlark.Thread
+	spentBefore  budget // by the run, when the process started
 	ending       Ending
 	haltedBy     FaultKind // that has killed or frozen it, or ""
 
@@ -112,13 +114,13 @@ var errStopped = &program.Error{}
 //
 // Errors: only failures of the simulation or of the interpreter.
 func Play(setup *Setup, p *program.Program, faults []Fault) (*Run, error) {
-	r := &Run{Language: p.Language, Faults: faults, setup: setup, program: p}
+	r := &Run{Language: p.Language, Setup: setup, program: p, planned: faults}
 	return r, r.play()
 }
 
 // Replay is Play with Events.
 func Replay(setup *Setup, p *program.Program, faults []Fault) (*Run, error) {
-	r := &Run{Language: p.Language, Faults: faults, setup: setup, program: p, isNarrated: true}
+	r := &Run{Language: p.Language, Setup: setup, program: p, planned: faults, isNarrated: true}
 	return r, r.play()
 }
 
@@ -139,8 +141,8 @@ func (r *Run) play() (err error) {
 	r.Log.readBack()
 	r.File.readBack()
 	r.Kafka.readBack()
-	if r.struck < len(r.Faults) {
-		return fmt.Errorf("the fault %v does not fit this history", r.Faults[r.struck])
+	if len(r.Faults) < len(r.planned) {
+		return fmt.Errorf("the fault %v does not fit this history", r.planned[len(r.Faults)])
 	}
 	return nil
 }
@@ -155,20 +157,17 @@ func must(err error) {
 
 func (r *Run) startServices() {
 	switch {
-	case r.setup.Has("log"):
+	case r.Setup.Has("log"):
 		r.Log.create()
-	case r.setup.Has("file"):
+	case r.Setup.Has("file"):
 		r.createFile()
-	case r.setup.Has("shop"):
-		r.Kafka.start()
+	case r.Setup.Has("shop"):
+		r.Kafka.start(&r.Setup.Data)
 	default:
-		r.Kafka.start()
-		r.Kafka.fill(r.setup.Orders, r.setup.GapAfter)
+		r.Kafka.start(&r.Setup.Data)
+		r.Kafka.fill()
 	}
 }
-
-// HasEndedNormally reports whether the program has had the chance to do all its work.
-func (r *Run) HasEndedNormally() bool { return r.Ending == Finished || r.Ending == Waiting }
 
 // runUntilEnd runs one copy of the program, and starts it again after each crash or exit().
 func (r *Run) runUntilEnd(isSecondCopy bool) Ending {
@@ -180,6 +179,7 @@ func (r *Run) runUntilEnd(isSecondCopy bool) Ending {
 		if p.ending != restarting {
 			return p.ending
 		}
+		r.HasRestarted = true
 		r.dropUnfinishedWork()
 		r.Network.round = nil
 		r.Kafka.loseConsumer()
@@ -187,15 +187,11 @@ func (r *Run) runUntilEnd(isSecondCopy bool) Ending {
 }
 
 func (r *Run) runProcess(p *process) {
-	thread := &starlark.Thread{Steps: r.steps, Print: r.print}
-	thread.SetMaxExecutionSteps(MaxSteps)
-	thread.OnMaxSteps = func(*starlark.Thread) {
-		p.ending = Stuck
-		thread.Cancel("too many steps")
-	}
-	stepsBefore, callsBefore := r.steps, r.Calls
-	stop := r.program.Run(thread, r.objects)
-	r.steps += thread.Steps - stepsBefore
+	p.thread = r.newThread(p)
+	p.spentBefore = r.spent
+	r.isCrashNew = true
+	stop := r.program.Run(p.thread, r.objects)
+	r.spent.steps += p.thread.Steps - p.spentBefore.steps
 
 	p.begin("", 0)
 	switch {
@@ -209,7 +205,7 @@ func (r *Run) runProcess(p *process) {
 		r.tellAs(ErrorEvent, "The program stops with an error.", "โปรแกรมหยุดเพราะเกิด error")
 	case p.ending == Stuck && r.Stop == nil: // or else the second copy is the one that is stuck
 		r.Stop = stop
-		isStuckWithoutRestarts := stepsBefore < MaxSteps/2 && callsBefore < MaxCalls/2
+		isStuckWithoutRestarts := p.spentBefore.steps < MaxSteps/2 && p.spentBefore.calls < MaxCalls/2
 		if isStuckWithoutRestarts {
 			r.ExitLine = 0
 		}
@@ -232,23 +228,4 @@ func (r *Run) exit(arguments) (starlark.Value, error) {
 		"โปรแกรม exit แล้วเริ่มใหม่โดยไม่เหลือตัวแปรเดิม")
 	r.ExitLine = r.process.line
 	return nil, r.stop(restarting)
-}
-
-// noteProgress keeps the run going for some more empty polls. It follows a crash, and any work: a
-// change to the committed offset or the database, an order that is started or cooked, a send or a
-// charge. A call of exit() is not progress.
-func (r *Run) noteProgress() {
-	r.emptyPolls = 0
-	r.resets++
-}
-
-// noteEmptyPoll returns an error if this poll is the process's last.
-func (r *Run) noteEmptyPoll() error {
-	r.emptyPolls++
-	if r.emptyPolls < maxEmptyPolls {
-		return nil
-	}
-	r.tell("Nothing comes for the third time in a row, which ends its run.",
-		"ไม่มีอะไรเข้ามาเป็นครั้งที่สามติดกัน โปรแกรมตัวนี้จึงจบการรัน")
-	return r.stop(Waiting)
 }

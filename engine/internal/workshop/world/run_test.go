@@ -11,16 +11,25 @@ import (
 )
 
 var (
+	batches = []Batch{{Producer: 1, Count: 2}, {Producer: 2, Count: 1},
+		{Producer: 1, Sequence: 2, Count: 1}, {Producer: 1, Sequence: 3, Count: 1}}
+	orders = []Order{{ID: 17}, {ID: 12}, {ID: 14}, {ID: 21}}
+
 	broker = &Setup{
 		Uses:   []string{"network", "log"},
 		Faults: []FaultKind{Crash, PowerCut, LostRequest, LostAck},
+		Data:   Data{Batches: batches},
 	}
-	file = &Setup{Uses: []string{"file", "uint32", "crc32c"}, Faults: []FaultKind{Cut, Zeros, Flip}}
-	app  = &Setup{
-		Uses:     []string{"consumer", "kitchen", "cooks", "db", "bank", "producer"},
-		Faults:   []FaultKind{Crash, Freeze, Timeout, Outage, Overtake},
-		Orders:   AllOrders,
-		GapAfter: 2,
+	file = &Setup{
+		Uses:   []string{"file", "uint32", "crc32c"},
+		Faults: []FaultKind{Cut, Zeros, Flip},
+		Data:   Data{Batches: batches, IsLastCompacted: true},
+	}
+	app = &Setup{
+		Uses:      []string{"consumer", "kitchen", "cooks", "db", "bank", "producer"},
+		Faults:    []FaultKind{Crash, Freeze, Timeout, Outage, LongOutage, Overtake},
+		Data:      Data{Orders: orders, GapAfter: 2},
+		IsGoalMet: func(*Run) bool { return true },
 	}
 )
 
@@ -149,6 +158,7 @@ func TestAWrongCallIsAnErrorAtItsLine(t *testing.T) {
 		"producer.send('a b', o)":                "refuses the topic name",
 
 		"[producer.send(str(i), o) for i in range(9)]": "at most 8 topics",
+		"x = []; x.append(x); kitchen.cook(x)":         "but got list …",
 	} {
 		r := replay(t, app, firstOrder+source)
 		if r.Ending != Failed || r.Stop.Line != 2 || !strings.Contains(r.Stop.Message, want) {
@@ -179,7 +189,8 @@ func TestEachFaultHasAPlaceOfItsOwn(t *testing.T) {
 
 func TestTheEnginesRecoveryStopsAtTheFirstDamagedBatch(t *testing.T) {
 	faults := replay(t, file, "").Next
-	if want := 2*228 + 228 - 3*13; len(faults) != want { // no CRC covers 13 bytes of each batch
+	const size = 228 + 61
+	if want := 3*size - 4*13; len(faults) != want { // no CRC covers 13 bytes of each batch
 		t.Errorf("%d faults, want %d", len(faults), want)
 	}
 	for _, fault := range faults {

@@ -14,9 +14,10 @@ type Shop struct {
 }
 
 func (r *Run) receiveOrder(arguments) (starlark.Value, error) {
-	if r.Shop.received < len(r.setup.Orders) {
-		order := r.setup.Orders[r.Shop.received]
+	if r.Shop.received < len(r.Setup.Orders) {
+		order := r.Setup.Orders[r.Shop.received]
 		r.Shop.received++
+		r.noteLastingWork()
 		r.tell("Returns {0}.", "ได้ {0}", order)
 		return order, nil
 	}
@@ -31,6 +32,7 @@ func (r *Run) confirm(args arguments) (starlark.Value, error) {
 	order := args.order(0)
 	if !slices.Contains(r.Shop.Confirmed, order) {
 		r.Shop.Confirmed = append(r.Shop.Confirmed, order)
+		r.noteLastingWork()
 	}
 	r.tell("Confirms {0} to the customer.", "ยืนยัน {0} กับลูกค้า", order)
 	r.about(order)

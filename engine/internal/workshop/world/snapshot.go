@@ -3,15 +3,13 @@ package world
 import (
 	"slices"
 
-	"go.starlark.net/starlark"
-
 	"kaenlog/engine/internal/workshop/program"
 )
 
 // These bound a snapshot of the database, in which a program can store any amount.
 const (
 	maxTables    = 4
-	maxTableRows = 5
+	maxTableRows = 7 // as many as a level has orders
 )
 
 // Snapshot is what the program's copies and the services hold after one event.
@@ -80,7 +78,7 @@ type TableRow struct {
 // A snapshot reads the whole log, so one after each event of a long history would be slow.
 func Snapshots(setup *Setup, p *program.Program, faults []Fault,
 	indexes []int) (map[int]*Snapshot, error) {
-	r := &Run{Language: p.Language, Faults: faults, setup: setup, program: p, isNarrated: true}
+	r := &Run{Language: p.Language, Setup: setup, program: p, planned: faults, isNarrated: true}
 	r.snapshots = map[int]*Snapshot{}
 	for _, index := range indexes {
 		r.snapshots[index] = nil
@@ -106,7 +104,7 @@ func (r *Run) takeSnapshot() {
 		Cooking:       slices.Clone(r.Kitchen.Cooking),
 		Cooked:        slices.Clone(r.Kitchen.Cooked),
 		Charges:       slices.Clone(r.Bank.charges),
-		Received:      r.setup.Orders[:r.Shop.received],
+		Received:      r.Setup.Orders[:r.Shop.received],
 		Confirmed:     slices.Clone(r.Shop.Confirmed),
 		Tables:        r.DB.snapshot(),
 		InTransaction: r.DB.inTransaction(),
@@ -147,10 +145,7 @@ func (r *Run) currentCopy() Copy {
 
 func (d *Database) snapshot() (tables []TableSnapshot) {
 	for _, name := range d.written[:min(len(d.written), maxTables)] {
-		saved, current := d.tables[name], d.Table(name)
-		if saved == nil {
-			saved = starlark.NewDict(0)
-		}
+		saved, current := d.Saved(name), d.current(name)
 		table := TableSnapshot{Name: program.Printable(name)}
 		all := saved.Union(current).Items()
 		table.More = max(len(all)-maxTableRows, 0)

@@ -6,7 +6,7 @@ const maxStateLines = 16
 // State describes what the level's services hold at the end of the run, in a line for each part.
 func (r *Run) State() (lines []string) {
 	add := func(en, th string, args ...any) { lines = append(lines, r.Describe(en, th, args...)) }
-	has := r.setup.Has
+	has := r.Setup.Has
 
 	if has("log") && len(r.Log.Batches) == 0 {
 		add("the log is empty", "log ว่าง")
@@ -44,7 +44,7 @@ func (r *Run) State() (lines []string) {
 		add("confirmed: {0}", "ยืนยันแล้ว: {0}", List[Order](r.Shop.Confirmed))
 	}
 	for _, name := range r.DB.tableNames() {
-		add(`table "{0}": {1}`, `ตาราง "{0}": {1}`, name, r.DB.Table(name))
+		add(`table "{0}": {1}`, `ตาราง "{0}": {1}`, name, r.DB.current(name))
 	}
 	if len(lines) > maxStateLines {
 		return append(lines[:maxStateLines], "…")

@@ -23,12 +23,13 @@ const maxTopics = 8
 // Kafka is one real broker and a coordinator, and the program's clients. This file has the topics
 // and the producer, and consumer.go has the group.
 type Kafka struct {
-	// At the end of the run.
+	// At the end of the run, or when its goal is judged.
 	Topics    []Topic
 	Committed int64 // -1 for none
 	LogEnd    int64 // of OrdersTopic
 	Commits   []Commit
 
+	data     *Data
 	cluster  *step.Cluster
 	orders   *meta.Partition
 	filled   int64 // the end of OrdersTopic before the program started
@@ -53,7 +54,8 @@ func (k *Kafka) Topic(name string) Topic {
 	return Topic{Name: name}
 }
 
-func (k *Kafka) start() {
+func (k *Kafka) start(data *Data) {
+	k.data = data
 	k.cluster = step.New(sim.Config{NowMs: sim.StartMs, Settings: meta.Defaults(meta.Scenario)})
 	must(k.cluster.Start())
 	k.orders = k.cluster.Leader().Partition
@@ -62,7 +64,8 @@ func (k *Kafka) start() {
 }
 
 // fill writes a level's orders. Those before the gap are a transaction, whose marker is the gap.
-func (k *Kafka) fill(orders []Order, gapAfter int) {
+func (k *Kafka) fill() {
+	orders, gapAfter := k.data.Orders, k.data.GapAfter
 	if gapAfter > 0 {
 		k.writeTransaction(orders[:gapAfter])
 	}
@@ -100,10 +103,10 @@ func encodeOrders(orders []Order) (records []batch.NewRecord) {
 	return records
 }
 
-func decodeOrder(value []byte) Order {
+func (k *Kafka) decode(value []byte) Order {
 	id, err := strconv.Atoi(string(value))
 	must(err)
-	return AllOrders[slices.IndexFunc(AllOrders, func(o Order) bool { return o.ID == id })]
+	return k.data.order(id)
 }
 
 func (k *Kafka) readBack() {
@@ -128,7 +131,7 @@ func (k *Kafka) readTopic(p *meta.Partition) Topic {
 	must(err)
 	for _, b := range slices.DeleteFunc(batches, batch.Batch.IsControl) {
 		for it := b.Records(); it.Next(); {
-			record := Record{Offset: b.OffsetOf(it.Record()), Order: decodeOrder(it.Record().Value)}
+			record := Record{Offset: b.OffsetOf(it.Record()), Order: k.decode(it.Record().Value)}
 			topic.Records = append(topic.Records, record)
 			if p != k.orders || record.Offset >= k.filled {
 				topic.Sent = append(topic.Sent, record.Order)

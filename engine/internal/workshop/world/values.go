@@ -26,17 +26,6 @@ type Order struct {
 	Price    int
 }
 
-// The shop's orders. Their ids do not rise, and two differ in nothing else, so that only the id
-// itself can identify an order.
-var (
-	Order17 = Order{ID: 17, Customer: "gold", Price: 30}
-	Order12 = Order{ID: 12, Customer: "blue", Price: 50}
-	Order14 = Order{ID: 14, Customer: "gold", Price: 30}
-	Order21 = Order{ID: 21, Customer: "green", Price: 40}
-
-	AllOrders = []Order{Order17, Order12, Order14, Order21}
-)
-
 func (o Order) String() string        { return fmt.Sprintf("order %d", o.ID) }
 func (Order) Type() string            { return "order" }
 func (o Order) Hash() (uint32, error) { return uint32(o.ID), nil }
@@ -80,14 +69,6 @@ func (r Record) Attr(name string) (starlark.Value, error) {
 type Batch struct {
 	immutable
 	Producer, Sequence, Count int
-}
-
-// AllBatches are the batches that the producers send, in order.
-var AllBatches = []Batch{
-	{Producer: 1, Sequence: 0, Count: 2},
-	{Producer: 2, Sequence: 0, Count: 1},
-	{Producer: 1, Sequence: 2, Count: 1},
-	{Producer: 1, Sequence: 3, Count: 1},
 }
 
 func (Batch) Type() string            { return "batch" }

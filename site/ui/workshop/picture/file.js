@@ -21,8 +21,9 @@ const HEAD_HEIGHT = 16;
 const PITCH = 47;
 const FIELD_HEIGHT = 28;
 const STRIP_HEIGHT = 9;
-const BATCHES = 3;
-export const FILE_HEIGHT = TITLE_HEIGHT + HEAD_HEIGHT + BATCHES * PITCH + 42;
+
+/** @param {FileCard} card */
+export const fileHeight = ({ batches }) => TITLE_HEIGHT + HEAD_HEIGHT + batches.length * PITCH + 42;
 
 /** The letters of Field.bytes that are not intact, with their messages. */
 const HARMS = { "x": "workshop.byte.damaged", "-": "workshop.byte.missing",
@@ -91,7 +92,7 @@ export function fileView(t, card, box) {
   const columnBox = (/** @type {number} */ column, /** @type {number} */ y) =>
     ({ x: edgeOf(column), y, w: edgeOf(column + 1) - edgeOf(column), h: FIELD_HEIGHT });
   const top = box.y + TITLE_HEIGHT + HEAD_HEIGHT;
-  const foot = top + BATCHES * PITCH;
+  const foot = top + card.batches.length * PITCH;
 
   const heads = card.columns.map((name, column) => {
     const { x, w } = columnBox(column, top);

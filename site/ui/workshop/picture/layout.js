@@ -1,7 +1,7 @@
 // Where the cards stand. Each has the room that it needs at any time, so that nothing moves.
 
 import { clamp, curve, elbow, middleOf, rightOf } from "../../stage/geometry.js";
-import { FILE_HEIGHT } from "./file.js";
+import { fileHeight } from "./file.js";
 import { cellSizeOf, naturalWidthOf, serviceHeight } from "./service.js";
 
 /** @import { Box, Point } from "../../stage/geometry.js" */
@@ -34,10 +34,9 @@ const servicesIn = (versions) => versions.filter((card) => "rows" in card);
 
 /** @type {(versions: Versions, width: number) => Seat} at the origin */
 function seatOf(versions, width) {
-  const services = servicesIn(versions);
-  const cell = cellSizeOf(services, width);
-  const height = services.length === 0 ? FILE_HEIGHT
-    : Math.max(...services.map((card) => serviceHeight(card, cell)));
+  const cell = cellSizeOf(servicesIn(versions), width);
+  const height = Math.max(...versions
+    .map((card) => "batches" in card ? fileHeight(card) : serviceHeight(card, cell)));
   return { box: { x: 0, y: 0, w: width, h: height }, cell };
 }
 
