@@ -14,7 +14,22 @@ import (
 const (
 	historiesPerTask = 8
 	tasksPerWorker   = 4
+
+	// earlyHistories are played in smaller rounds. Most failures are among them, and all that follows
+	// a failure in its round is played in vain.
+	earlyHistories = 128
 )
+
+// taskSize returns how many histories each task of the next round has.
+func (t *trial) taskSize() int {
+	switch {
+	case t.current().Name == level.LongOutage: // one of those is as long as a hundred others
+		return 1
+	case t.played() < earlyHistories:
+		return historiesPerTask / 2
+	}
+	return historiesPerTask
+}
 
 // PageSearch is a trial that the page drives in rounds. The page has each round's tasks played by
 // PlayTask on any of its workers, and brings their results back.
@@ -62,13 +77,10 @@ func (p *PageSearch) nextRound(workers int) (jsonenc.Object, error) {
 		return p.trial.pageReport(p.like)
 	}
 	s := p.trial.current()
-	taskSize := historiesPerTask
-	if s.Name == level.LongOutage { // one of those is as long as a hundred others
-		taskSize = 1
-	}
-	p.round = s.upcoming(workers * tasksPerWorker * taskSize)
+	size := p.trial.taskSize()
+	p.round = s.upcoming(workers * tasksPerWorker * size)
 	var tasks []string
-	for histories := range slices.Chunk(p.round, taskSize) {
+	for histories := range slices.Chunk(p.round, size) {
 		tasks = append(tasks, encodeTask(s.Name, histories))
 	}
 	progress := jsonenc.Object{"search", string(s.Name), "faults", len(p.round[0]),
