@@ -54,11 +54,14 @@ func (b *bench) nativeVerdicts() ([]row, error) {
 
 	ms, slowest := worstLevels(levels, func(c costs) [][]float64 { return c.ms })
 	memory, _ := worstLevels(levels, func(c costs) [][]float64 { return c.memory })
-	rows := []row{compared("the slowest solution natively (`"+levelOf(files[slowest])+"`)", "ms", ms)}
-	if median(memory[0]) > 0 {
-		rows = append(rows, compared("the most memory for a solution", "MiB", memory))
+	timeRow := compared("the slowest solution natively (`"+levelOf(files[slowest])+"`)", "ms", ms)
+	timeRow.Goal = 2000
+	if median(memory[0]) == 0 {
+		return []row{timeRow}, nil
 	}
-	return rows, nil
+	memoryRow := compared("the most memory for a solution", "MiB", memory)
+	memoryRow.Goal = 200
+	return []row{timeRow, memoryRow}, nil
 }
 
 // worstLevels returns, for each source, the rounds of the level with the highest median there. It

@@ -15,6 +15,9 @@ type area struct{ name, exceptions string }
 // corrections lists each exception under the last format version that had the wrong result. The
 // manual has a table for each version, so that whoever upgrades can skip the older ones.
 var corrections = map[int][]area{
+	6: {
+		{"the workshop", "workshop-verdicts"},
+	},
 	5: {
 		{"`klog audit`", "audit-empty-file audit-reading audit-retries"},
 		{"Kafka mode", "client-logs unstored-dead-letters headline-hot-partition headline-stale-reset"},

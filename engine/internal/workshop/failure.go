@@ -41,7 +41,7 @@ func (r *Report) explainFailure(t *trial) error {
 	r.hintAtExit(run)
 	if r.IsOtherData {
 		r.addDetail("This run has other data than the task. {0}",
-			"การรันนี้ใช้ข้อมูลอีกชุด ไม่ใช่ชุดในโจทย์ โดย {0}", run.Setup.DescribeData(r.Language))
+			"การรันนี้ใช้ข้อมูลอีกชุด ไม่ใช่ชุดในโจทย์: {0}", run.Setup.DescribeData(r.Language))
 	}
 	r.nameFaults(run.FaultPhrases())
 	if t.shown.severity <= level.Strict && len(run.Faults) > 0 {

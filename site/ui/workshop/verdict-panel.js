@@ -166,8 +166,8 @@ export class VerdictPanel {
       this.#update();
     };
     return [isWatching && this.#historyView(),
-      h("div", { class: "debrief" },
-        !isWatching && h("slot", { name: "debrief" }),
+      !isWatching && h("div", { class: "debrief" }, h("slot", { name: "debrief" })),
+      h("div", { class: "next-steps" },
         (isWatching || survival)
           && button(t(isWatching ? "workshop.to-debrief" : "workshop.survive"), toggle,
             { class: "tool link" }),

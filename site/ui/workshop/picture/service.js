@@ -29,8 +29,12 @@ const LABEL_HEIGHT = 17;
 const FLAG_HEIGHT = 20;
 const ENTRY_HEIGHT = 18;
 const MIN_CARD_WIDTH = 176;
-/** A cell's least and its usual width. A batch's has longer words than an order's. */
-const WIDTHS = { order: { least: 36, usual: 52 }, batch: { least: 62, usual: 78 } };
+/** A cell's least and its usual width, by what it has to say. */
+const WIDTHS = {
+  order: { least: 36, usual: 52 },
+  orderWithCustomer: { least: 48, usual: 52 },
+  batch: { least: 62, usual: 78 },
+};
 
 /** @param {ServiceCard[]} versions */
 function cellsIn(versions) {
@@ -38,7 +42,8 @@ function cellsIn(versions) {
   const cells = rows.flatMap((row) => row.cells);
   const isBatch = versions.some(({ id }) => id === "producers" || id === "log");
   const most = Math.max(1, ...rows.map((row) => row.cells.length));
-  return { cells, most, widths: isBatch ? WIDTHS.batch : WIDTHS.order };
+  const ofOrders = cells.some(({ above }) => above) ? WIDTHS.orderWithCustomer : WIDTHS.order;
+  return { cells, most, widths: isBatch ? WIDTHS.batch : ofOrders };
 }
 
 /** @param {ServiceCard[]} versions */
