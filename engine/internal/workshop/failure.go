@@ -58,6 +58,12 @@ func (r *Report) explainStuck(run *world.Run, problem level.Problem) {
 		r.addDetail("The program also makes no progress.", "นอกจากนี้โปรแกรมยังวนอยู่กับที่")
 	case problem.Severity != level.None:
 		r.Details = []string{problem.Headline}
+	case run.Setup.Orders != nil && run.HasUsedAllCalls():
+		r.addDetail(
+			"The goal is met, but a run ends only once the program asks for orders three times in a "+
+				"row, gets none, and changes nothing outside itself.",
+			"ได้ตามเป้าหมายแล้ว แต่การรันจะจบก็ต่อเมื่อโปรแกรมขอ order แล้วไม่ได้อะไรสามครั้งติดกัน "+
+				"โดยไม่เปลี่ยนข้อมูลภายนอกเลย")
 	}
 	switch {
 	case run.ExitLine > 0:

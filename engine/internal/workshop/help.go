@@ -119,7 +119,7 @@ func (t Task) orderRules() []string {
 			"A run ends at the third empty {0} in a row if the goal is met, and otherwise at the {1}th. "+
 				"The count starts again when the program changes something outside itself.",
 			"การรันจะจบเมื่อ {0} ไม่ได้อะไรสามครั้งติดกันและได้ตามเป้าหมายแล้ว ถ้ายังไม่ได้ เราจะรอถึงครั้งที่ {1} "+
-				"และเริ่มนับใหม่ทุกครั้งที่มีงานคืบหน้า", source, world.MaxEmptyPolls),
+				"และเริ่มนับใหม่ทุกครั้งที่โปรแกรมเปลี่ยนข้อมูลภายนอก", source, world.MaxEmptyPolls),
 	}
 	if setup.Has("consumer") {
 		rules = append(rules, t.commitRules())

@@ -62,20 +62,23 @@ func foldOnce(rows []Row, l narration.Language) (folded []Row) {
 	for len(rows) > 0 {
 		period, repeats := findRepeats(rows)
 		end := period * (1 + repeats)
-		folded = append(folded, rows[:period]...)
-		if repeats > 0 {
-			folded = append(folded, foldRow(rows[:end], period, l))
+		if repeats == 0 {
+			folded = append(folded, rows[0])
+		} else {
+			block := foldOnce(rows[:period], l)
+			folded = append(folded, block...)
+			folded = append(folded, foldRow(rows[:end], period, len(block), l))
 		}
 		rows = rows[end:]
 	}
 	return folded
 }
 
-// foldRow stands for all but the first of some blocks.
-func foldRow(blocks []Row, period int, l narration.Language) Row {
+// foldRow stands for all but the first of some blocks. That one is shown in some rows.
+func foldRow(blocks []Row, period, shown int, l narration.Language) Row {
 	repeats := len(blocks)/period - 1
 	text := l.Say("The last {0} rows repeat {1} more times", "{0} แถวล่าสุดซ้ำอีก {1} รอบ",
-		period, repeats)
+		shown, repeats)
 	if period == 1 {
 		text = l.Say("This repeats {0} more times", "เป็นแบบนี้อีก {0} ครั้ง", repeats)
 	}

@@ -11,6 +11,7 @@ import (
 func TestFoldingKeepsOneCopyAndCountsTheOthers(t *testing.T) {
 	for letters, want := range map[string]string{
 		"xaaybcbcbcbzzzz": "xaaybcThe last 2 rows repeat 2 more times.bzThis repeats 3 more times.",
+		"baaaabaaaabaaaa": "baThis repeats 3 more times.The last 3 rows repeat 2 more times.",
 		strings.Repeat(strings.Repeat("a", 30)+"b", 9): "aThis repeats 29 more times.b" +
 			"The last 3 rows repeat 8 more times.",
 	} {

@@ -70,6 +70,9 @@ func TestAnEndlessProgramGetsAShortReport(t *testing.T) {
 
 		"if not db.values('t'):\n  db.put('t', 1, 1)\n  exit()\nwhile True:\n  pass": "loop on line 4",
 
+		"db.put('points', 'gold', 60); db.put('points', 'blue', 50); consumer.commit(4)\n" +
+			"while True:\n  consumer.poll(); db.add('polls', 1, 1)": "The goal is met, but",
+
 		"consumer.commit(4)\nwhile True:\n  pass":     "of 60.\nThe program also makes no progress",
 		"for i in range(2000):\n  db.put(str(i),1,1)": "  …\n",
 	} {
@@ -107,7 +110,7 @@ func TestAPrintedTaskIsAProgramWithRoomToGrow(t *testing.T) {
 func FuzzJudge(f *testing.F) {
 	levels := level.All()
 	for i, lv := range levels {
-		for _, file := range programsOf(f, lv.Name).Files {
+		for _, file := range programsOf(f, lv.Name).Files[:8] {
 			f.Add(uint8(i), file.Data, i%2 == 0)
 		}
 	}

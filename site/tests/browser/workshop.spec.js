@@ -63,6 +63,10 @@ test.describe("on a phone", () => {
     await expectVerdict("holds");
     await expect(verdict.getByRole("heading")).toBeInViewport();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+
+    await page.locator("a.onward").evaluate((link) => link.scrollIntoView({ block: "center" }));
+    await button("workshop.survive").tap();
+    await expect(verdict.getByRole("heading")).toBeInViewport();
   });
 });
 

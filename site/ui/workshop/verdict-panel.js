@@ -28,7 +28,7 @@ const progressText = (t, { search, faults, done, total }) =>
 export class VerdictPanel {
   #t;
   #session;
-  #update;
+  #onToggle;
   #player;
   /** @type {Shown | null} the verdict that the player has been given */
   #loaded = null;
@@ -38,13 +38,14 @@ export class VerdictPanel {
   /**
    * @param {Translate} t
    * @param {WorkshopSession} session
-   * @param {() => void} update
-   * @param {() => void} onMove the playhead has moved
+   * @param {object} listeners
+   * @param {() => void} listeners.onMove the playhead has moved
+   * @param {() => void} listeners.onToggle a history has taken the debrief's place, or the reverse
    */
-  constructor(t, session, update, onMove) {
+  constructor(t, session, { onMove, onToggle }) {
     this.#t = t;
     this.#session = session;
-    this.#update = update;
+    this.#onToggle = onToggle;
     this.#player = new Player(t, { onMove });
     this.#player.equip({ picture: new WorkshopPicture(t) });
   }
@@ -163,7 +164,7 @@ export class VerdictPanel {
         this.#player.moveTo(firstFaultOf(survival) - 1);
         this.#player.playTo(end);
       }
-      this.#update();
+      this.#onToggle();
     };
     return [isWatching && this.#historyView(),
       !isWatching && h("div", { class: "debrief" }, h("slot", { name: "debrief" })),

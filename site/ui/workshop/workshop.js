@@ -72,9 +72,15 @@ export class Workshop {
       onCloseLink: () => this.#edit(() => this.#draft.showLinked(null)),
       update,
     });
-    this.#verdictPanel = new VerdictPanel(t, this.#session, update, () => {
-      if (!this.#isStale) this.#editor.dropPick();
-      update();
+    this.#verdictPanel = new VerdictPanel(t, this.#session, {
+      onMove: () => {
+        if (!this.#isStale) this.#editor.dropPick();
+        update();
+      },
+      onToggle: () => {
+        update();
+        revealVerdict(this.#find(".verdict"));
+      },
     });
     this.#help = new Help({ host, lang, update, course: context.address }, this.#work);
     this.#reportLesson = lessonReporter(context.emit, () => this.#lessonResult());
@@ -211,6 +217,7 @@ const reveal = (marker) =>
  * @param {HTMLElement | null | undefined} card
  */
 function revealVerdict(card) {
+  card?.scrollTo({ top: 0 });
   const { top = 0 } = card?.getBoundingClientRect() ?? {};
   if (top < 0 || top > window.innerHeight / 2) card?.scrollIntoView({ block: "start" });
 }

@@ -12,7 +12,7 @@ var deadLetter = &Level{
 	Task: message{
 		"Four orders are waiting in a topic, and order 12 cannot be cooked. " +
 			"Such orders belong in a dead-letter topic, where somebody will look at them later.",
-		"มีสี่ order รออยู่ใน topic แต่ครัวทำ order 12 ไม่ได้ order แบบนี้ต้องแยกไปไว้ใน " +
+		"มีสี่ order รออยู่ใน topic แต่ครัวทำ order 12 ไม่ได้ ซึ่ง order แบบนี้ต้องแยกไปไว้ใน " +
 			"dead-letter topic ให้คนมาดูทีหลัง",
 	},
 	Goal: message{

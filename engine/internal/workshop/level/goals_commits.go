@@ -38,25 +38,27 @@ func (c *checker) checkLastCommit(severity Severity) {
 	}
 	headline := c.Say("The last commit is offset {0}, but should be {1}, the log's end.",
 		"commit ครั้งสุดท้ายคือ offset {0} แต่ควรเป็น {1} ซึ่งคือท้าย log", committed, end)
-	rule := c.Say(
+	detail := c.Say(
 		"A restart begins at the committed offset, so that must be one more than the offset of the "+
 			"last finished record.",
 		"โปรแกรมที่เริ่มใหม่จะอ่านจาก committed offset ค่านี้จึงต้องเป็น offset ของ record ล่าสุดที่ทำเสร็จบวกหนึ่ง")
 	switch {
+	case committed > end: // it would skip the next order
+		c.report(Unmet, headline, detail)
+		return
 	case committed < 0:
-		c.reportCommit(severity,
-			c.Say("The program never commits an offset.", "โปรแกรมไม่เคย commit offset เลย"),
-			c.Say("As far as Kafka knows, nothing has been read.",
-				"Kafka จึงเห็นว่า group นี้ยังไม่ได้อ่านอะไรเลย"))
-	case committed < end && !c.hasRecordAt(committed):
-		c.reportCommit(severity, headline,
-			c.Say("Offset {0} has no record, so no work on it will ever finish.",
-				"offset {0} ไม่มี record รอไปก็ไม่มีงานของ offset นี้เสร็จ", committed))
-	case committed < end:
-		c.reportCommit(severity, headline, rule)
-	default: // it would skip the next order
-		c.report(Unmet, headline, rule)
+		headline = c.Say("The program never commits an offset.", "โปรแกรมไม่เคย commit offset เลย")
+		detail = c.Say("As far as Kafka knows, nothing has been read.",
+			"Kafka จึงเห็นว่า group นี้ยังไม่ได้อ่านอะไรเลย")
+	case !c.hasRecordAt(committed):
+		detail = c.Say("Offset {0} has no record, so no work on it will ever finish.",
+			"offset {0} ไม่มี record รอไปก็ไม่มีงานของ offset นี้เสร็จ", committed)
 	}
+	if c.Ending == world.Waiting {
+		detail += c.Say(" We stopped waiting after {0} empty polls.",
+			" เราเลิกรอหลังจาก poll ไม่ได้อะไร {0} ครั้งติดกัน", world.MaxEmptyPolls)
+	}
+	c.reportCommit(severity, headline, detail)
 }
 
 func (c *checker) checkLastCommitIsHighest() {

@@ -39,10 +39,21 @@ func sum(_ *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple,
 		return nil, err
 	}
 	for item := range starlark.Elements(items) {
-		total, err = starlark.Binary(syntax.PLUS, total, item)
+		total, err = starlark.Binary(syntax.PLUS, total, asNumber(item))
 		if err != nil {
 			return nil, err
 		}
 	}
 	return total, nil
+}
+
+// asNumber returns 1 for True and 0 for False, as Python takes them, and any other value unchanged.
+func asNumber(v starlark.Value) starlark.Value {
+	switch v {
+	case starlark.True:
+		return starlark.MakeInt(1)
+	case starlark.False:
+		return starlark.MakeInt(0)
+	}
+	return v
 }

@@ -137,11 +137,11 @@ var replacements = map[string]string{
 	"nil":         "None",
 	"quit":        "exit()",
 	"sys":         "exit()",
-	"isinstance":  `type(x) == "int"`,
+	"isinstance":  `type(x) == type(0)`,
 	"map":         "[f(x) for x in items]",
 	"filter":      "[x for x in items if f(x)]",
 	"iter":        "next((x for x in items), None)",
-	"round":       "int(x + 0.5)",
+	"assert":      `if not ok: fail("why")`,
 	"pow":         "1 << n",
 	"divmod":      "a // b, a % b",
 	"format":      `f"{x:.2f}"`,
@@ -171,6 +171,10 @@ func (p *Program) explainUndefined(name string, scope Scope) string {
 	case name == "time" || name == "sleep" || name == "datetime":
 		return p.Say("There is no clock here, and no need to sleep. Remove this call.",
 			"ที่นี่ไม่มีนาฬิกาและไม่ต้อง sleep ให้ลบคำสั่งนี้ออก")
+	case name == "round":
+		return p.Say("Our Python has no round. Write {0}, or for two decimal places: {1}",
+			"Python ของเราไม่มี round ให้เขียนว่า {0} หรือถ้าต้องการทศนิยมสองตำแหน่ง: {1}",
+			`int(f"{x:.0f}")`, `float(f"{x:.2f}")`)
 	case name == "__name__":
 		return p.Say("Our Python has no __name__. Call your main function without this test.",
 			"Python ของเราไม่มี __name__ ให้เรียก function หลักได้เลยโดยไม่ต้องตรวจ")

@@ -63,7 +63,7 @@ type specification struct {
 
 var specificationPattern = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(
-		`^(?:(.)?([<>^]))?([+ ])?(#)?(0)?(\d{0,3})(,)?(?:\.(\d{1,2}))?([bdoxXef%s])?$`)
+		`^(?:(.)?([<>^]))?([+ ])?(#)?(0)?(\d{0,3})(,)?(?:\.(\d{1,2}))?([bdoxXefg%s])?$`)
 })
 
 func parseSpecification(text string) (specification, bool) {
@@ -88,7 +88,7 @@ func (s specification) apply(value starlark.Value) (string, bool) {
 		}
 		return s.pad("", string(text), "<"), s.kind == "" || s.kind == "s"
 	}
-	number, fits := s.number(value)
+	number, fits := s.number(asNumber(value))
 	digits, isNegative := strings.CutPrefix(number, "-")
 	sign := s.sign
 	if isNegative {
@@ -112,8 +112,11 @@ func (s specification) number(value starlark.Value) (string, bool) {
 	}
 	switch s.kind {
 	case "":
-		return value.String(), isNumber && s.precision < 0
-	case "e", "f":
+		if s.precision >= 0 {
+			return strconv.FormatFloat(x, 'g', precision, 64), isNumber && !isInt
+		}
+		return value.String(), isNumber
+	case "e", "f", "g":
 		return strconv.FormatFloat(x, s.kind[0], precision, 64), isNumber
 	case "%":
 		return strconv.FormatFloat(100*x, 'f', precision, 64) + "%", isNumber

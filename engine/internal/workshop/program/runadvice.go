@@ -209,6 +209,12 @@ var runAdvice = []advice{
 		th:       `Python ของเราแสดงค่าชนิด {0} ด้วย format ":{1}" ไม่ได้`,
 	},
 	{
+		reported: `^unknown conversion|^format spec features`,
+		en:       "In our Python, only an f-string takes a width or a precision:",
+		th:       "ใน Python ของเรา กำหนดความกว้างหรือจำนวนทศนิยมได้เฉพาะใน f-string เช่น",
+		example:  `f"{x:5.2f}"`,
+	},
+	{
 		reported: `^int too large to convert to float`,
 		en:       "This whole number is too large to mix with a fraction. Cap it first:",
 		th:       "จำนวนเต็มนี้ใหญ่เกินกว่าจะคำนวณร่วมกับทศนิยม ให้จำกัดค่าก่อน เช่น",

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
 
@@ -57,8 +58,8 @@ func utf16Order(source []byte) binary.ByteOrder {
 	return nil
 }
 
-// isSpace includes the no-break spaces.
-func isSpace(r rune) bool { return strings.ContainsRune(" \u00A0\u2007\u202F", r) }
+// isSpace includes the no-break and the wide spaces, but not a tab or a line break.
+func isSpace(r rune) bool { return unicode.Is(unicode.Zs, r) }
 
 // isZeroWidth is true of the invisible characters that web pages and chat programs add.
 func isZeroWidth(r rune) bool { return strings.ContainsRune("\u200B\u200C\u200D\u2060\uFEFF", r) }

@@ -82,6 +82,12 @@ var syntaxAdvice = []advice{
 		example: `if not ok: fail("why")`,
 	},
 	{
+		code:    `\bdel\b.*\[.*:.*\]`,
+		en:      `Our Python has no "del". Keep the rest of the list instead:`,
+		th:      `Python ของเราไม่มี "del" ให้เก็บส่วนที่เหลือของ list แทน เช่น`,
+		example: "items = items[n:]",
+	},
+	{
 		code:    `\bdel\b`,
 		en:      `Our Python has no "del". Write:`,
 		th:      `Python ของเราไม่มี "del" ให้เขียนว่า`,
@@ -224,6 +230,12 @@ var syntaxAdvice = []advice{
 		reported: `^got (?:newline|end of file)`,
 		en:       "This line is incomplete.",
 		th:       "บรรทัดนี้ยังเขียนไม่จบ",
+	},
+	{
+		reported: `^got (?:identifier|string literal)`,
+		code:     `(^|""|\]\))\s*(""|` + joinName + `)`,
+		en:       "A comma or an operator is missing before a string. To join two strings, write +.",
+		th:       "หน้า string ในบรรทัดนี้ขาดจุลภาคหรือ operator ถ้าจะต่อ string สองตัวให้ใช้ +",
 	},
 	{
 		reported: `^got (?:identifier|\w+ literal)`,

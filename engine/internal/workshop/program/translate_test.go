@@ -31,6 +31,9 @@ var everydayPython = map[string]string{
 	`f"{s:>5}|{s:*^6}|{s:4}|{s:.1}|{n:<4}|{n:{2 + 2}}"`:       "  tea|*tea**|tea |t|17  |  17",
 	`f"{f'{n}'}".startswith("1"), f"ข้าว {n}"`:                "True ข้าว 17",
 
+	`f"{1.23456:.3} {True:>3} {2.5:g}", int(f"{-2.6:.0f}")`: "1.23   1 2.5 -3",
+
+	"sum(x > 1 for x in all_of), sum([(1,)], ())":                   "2 (1,)",
 	"sum(x * x for x in all_of if x > 1)":                           "13",
 	"max((x for x in all_of), key=lambda x: -x)":                    "1",
 	"','.join(str(x) for x in all_of), dict((x, 0) for x in [1])":   "1,2,3 {1: 0}",

@@ -136,7 +136,7 @@ var calls = []Call{
 		Help: message{
 			"Saves the offset at which a restart will begin. Without an offset, it saves the position. " +
 				"Returns True, unless another copy of the program has taken over.",
-			"บันทึก offset ที่จะเริ่มอ่านเมื่อโปรแกรมเริ่มใหม่ ถ้าไม่ระบุจะใช้ position ปกติคืน True แต่จะคืน False " +
+			"บันทึก offset ที่จะเริ่มอ่านเมื่อโปรแกรมเริ่มใหม่ ถ้าไม่ระบุจะใช้ position ปัจจุบัน คำสั่งนี้คืน True แต่จะคืน False " +
 				"ถ้าโปรแกรมอีกตัวรับงานไปแล้ว",
 		},
 	},

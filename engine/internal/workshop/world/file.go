@@ -14,6 +14,12 @@ import (
 	"kaenlog/engine/vfs"
 )
 
+// Fields of a batch's header.
+const (
+	posCRC   = batch.PosAttributes - crc32.Size
+	posCount = batch.HeaderSize - 4
+)
+
 // File is a segment of a level's batches, which a fault may damage before the program starts.
 type File struct {
 	Batches []Extent
@@ -66,12 +72,16 @@ func (r *Run) createFile() {
 	must(err)
 }
 
-// withoutRecords returns what compaction leaves of a batch whose records it removes.
+// withoutRecords returns a batch's header alone, as compaction leaves it.
 func withoutRecords(b batch.Batch) batch.Batch {
-	header, err := batch.AppendRewritten(nil, b, func(*batch.Record) bool { return false })
-	must(err)
+	header := slices.Clone(b[:batch.HeaderSize])
+	binary.BigEndian.PutUint32(header[batch.PosLength:], batch.HeaderSize-batch.LengthPrefix)
+	binary.BigEndian.PutUint32(header[posCount:], 0)
+	binary.BigEndian.PutUint32(header[posCRC:], crc32c(header[batch.PosAttributes:]))
 	return header
 }
+
+func crc32c(data []byte) uint32 { return crc32.Checksum(data, crc32.MakeTable(crc32.Castagnoli)) }
 
 // offerDamage returns the file after its fault, if it has one. It goes from the last byte to the
 // first, so that a verdict shows the least damage that breaks the program.
@@ -104,7 +114,6 @@ func (r *Run) offerDamage(data []byte) []byte {
 
 // isCheckable reports whether a batch's byte is in its length, in its CRC or under that.
 func isCheckable(pos int) bool {
-	const posCRC = batch.PosAttributes - crc32.Size
 	isInLength := batch.PosLength <= pos && pos < batch.PosLength+4
 	return isInLength || pos >= posCRC
 }
@@ -170,7 +179,7 @@ func (r *Run) checksum(args arguments) (starlark.Value, error) {
 	if err != nil {
 		return nil, err
 	}
-	crc := crc32.Checksum(data, crc32.MakeTable(crc32.Castagnoli))
+	crc := crc32c(data)
 	r.remark(CallEvent, "Returns {0} for {1:byte}.", "ได้ {0} จากข้อมูล {1} byte", crc, len(data))
 	return starlark.MakeInt64(int64(crc)), nil
 }
