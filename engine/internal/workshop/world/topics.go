@@ -10,6 +10,7 @@ import (
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )
@@ -63,11 +64,12 @@ func (k *Kafka) start(data *Data) {
 	k.producer = k.cluster.NewProducer("till", partition.AcksAll, false)
 }
 
-// fill writes a level's orders. Those before the gap are a transaction, whose marker is the gap.
+// fill writes a level's orders. A transaction's marker is the gap.
 func (k *Kafka) fill() {
 	orders, gapAfter := k.data.Orders, k.data.GapAfter
 	if gapAfter > 0 {
-		k.writeTransaction(orders[:gapAfter])
+		k.write(k.orders.Topic, orders[:gapAfter], sim.Faults{})
+		k.writeMarker()
 	}
 	k.write(k.orders.Topic, orders[gapAfter:], sim.Faults{})
 	k.filled = k.cluster.Leader().Latest(false)
@@ -81,19 +83,13 @@ func (k *Kafka) write(topic *meta.Topic, orders []Order, faults sim.Faults) *sim
 	return sent[0]
 }
 
-func (k *Kafka) writeTransaction(orders []Order) {
-	check := func(_ *step.Call, err error) { must(err) }
-	producer, err := k.cluster.NewTransactor("app", "app")
-	must(err)
-	check(producer.Init())
-	check(producer.Begin())
-	queued := producer.Queue(encodeOrders(orders), k.orders.Topic, nil)
-	check(producer.Send(queued, func() []*sim.Batch {
-		sent, err := producer.Dispatch(queued, step.Batching{}, sim.Faults{})
-		must(err)
-		return sent
-	}))
-	check(producer.End(true, step.TxnFaults{}))
+// writeMarker ends a transaction that has written nothing here. It goes straight to the broker,
+// because starting a transaction coordinator would add a tenth to each history's time.
+func (k *Kafka) writeMarker() {
+	broker := k.cluster.Leader().Core()
+	broker.EnableTransactions()
+	marker := txn.Marker{Commit: true, Partition: txn.Partition{Topic: OrdersTopic}}
+	broker.WriteMarker(marker, func(_ int64, err error) { must(err) })
 }
 
 func encodeOrders(orders []Order) (records []batch.NewRecord) {
