@@ -8,7 +8,9 @@ import { chromium as settings } from "../../playwright.config.js";
 import { LEVELS, openLevel, solutionOf } from "../support/level.js";
 import { serve } from "../support/server.js";
 
-const ROUNDS = 3;
+const ROUNDS = 5;
+// A recorded verdict takes one frame or two, so a few rounds say more about chance than about it.
+const RECORDED_ROUNDS = 25;
 const KEYS = 20;
 // The median time of one search's keys can be half as long again as the next one's.
 const TYPING_ROUNDS = 30;
@@ -42,14 +44,14 @@ async function timeVerdict({ editor, button }, program) {
 }
 
 /** Finds the slowest level for one kind of program, and measures that one again. */
-async function slowest(noun, programOf, ratioGoal) {
+async function slowest(noun, programOf, rounds, ratioGoal) {
   const time = (name) =>
     inLevel(name, (level, start) => timeVerdict(level, programOf(name, start)));
   const timed = [];
   for (const name of LEVELS) timed.push({ name, ms: await time(name) });
   const [{ name }] = timed.sort((a, b) => b.ms - a.ms);
   const values = [];
-  while (values.length < ROUNDS) values.push(await time(name));
+  while (values.length < rounds) values.push(await time(name));
   return { what: `the slowest ${noun} in Chromium (\`${name}\`)`, unit: "ms", values, ratioGoal };
 }
 
@@ -80,10 +82,10 @@ async function typing() {
 }
 
 console.log(JSON.stringify([
-  await slowest("starting program", (_, start) => start),
+  await slowest("starting program", (_, start) => start, RECORDED_ROUNDS),
   // The page has no recording of this one.
-  await slowest("starting program with a comment added", (_, start) => `${start}#\n`, 0.6),
-  await slowest("solution", solutionOf, 0.7),
+  await slowest("starting program with a comment added", (_, start) => `${start}#\n`, ROUNDS, 0.6),
+  await slowest("solution", solutionOf, ROUNDS, 0.7),
   await typing(),
 ]));
 await site.close();
