@@ -11,9 +11,10 @@ import { serve } from "../support/server.js";
 const ROUNDS = 5;
 // A recorded verdict takes one frame or two, so a few rounds say more about chance than about it.
 const RECORDED_ROUNDS = 25;
-const KEYS = 20;
+// Keys get faster as a search goes on, so all of them must fall within the shorter search.
+const KEYS = 12;
 // The median time of one search's keys can be half as long again as the next one's.
-const TYPING_ROUNDS = 30;
+const TYPING_ROUNDS = 40;
 
 const site = await serve();
 
