@@ -27,7 +27,7 @@ type Row struct {
 
 // shorten folds the rows of a history that repeat, and cuts off a history that makes no progress.
 func shorten(run *world.Run) []Row {
-	rows := cutRoutine(fold(run.Events, run.Language), run.Language)
+	rows := cutRoutines(fold(run.Events, run.Language), run.Language)
 	if run.Ending != world.Stuck {
 		return rows
 	}
@@ -74,7 +74,8 @@ func foldOnce(rows []Row, l narration.Language) (folded []Row) {
 	return folded
 }
 
-// foldRow stands for all but the first of some blocks. That one is shown in some rows.
+// foldRow returns the row that replaces all blocks but the first. Each block has period rows, and
+// shown is how many rows the first takes once it has been folded itself.
 func foldRow(blocks []Row, period, shown int, l narration.Language) Row {
 	repeats := len(blocks)/period - 1
 	text := l.Say("The last {0} rows repeat {1} more times", "{0} แถวล่าสุดซ้ำอีก {1} รอบ",
@@ -123,22 +124,30 @@ func (r Row) repeats(earlier Row) bool {
 	return e == earlier.Event
 }
 
-// cutRoutine leaves out the middle of a routine that is still long after folding.
-func cutRoutine(rows []Row, l narration.Language) []Row {
-	start := slices.IndexFunc(rows, func(r Row) bool { return r.IsRoutine })
-	if start < 0 {
-		return rows
+// cutRoutines leaves out the middle of each routine that is still long after folding.
+func cutRoutines(rows []Row, l narration.Language) (kept []Row) {
+	for len(rows) > 0 {
+		end := 1
+		for end < len(rows) && rows[end].IsRoutine == rows[0].IsRoutine {
+			end++
+		}
+		stretch := rows[:end]
+		if rows[0].IsRoutine {
+			stretch = withoutMiddle(stretch, l)
+		}
+		kept = append(kept, stretch...)
+		rows = rows[end:]
 	}
-	end := start
-	for end < len(rows) && rows[end].IsRoutine {
-		end++
-	}
-	from, to := start+routineRows, end-routineRows
+	return kept
+}
+
+func withoutMiddle(rows []Row, l narration.Language) []Row {
+	from, to := routineRows, len(rows)-routineRows
 	if to-from < routineRows {
 		return rows
 	}
 	text := l.Say("It goes on like this, and {0} rows are left out.",
 		"เป็นแบบนี้ต่อไปอีก ตรงนี้ข้ามไป {0} แถว", rows[to-1].last-rows[from-1].last)
 	middle := Row{world.Event{Kind: foldEvent, Text: text}, rows[to-1].last}
-	return slices.Replace(rows, from, to, middle)
+	return slices.Concat(rows[:from], []Row{middle}, rows[to:])
 }

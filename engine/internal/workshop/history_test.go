@@ -56,3 +56,24 @@ while True:
 		}
 	}
 }
+
+func TestALongOutageIsCutEvenIfARoutinePrintComesFirst(t *testing.T) {
+	const program = `
+queue = []
+for turn in range(10):
+    queue += consumer.poll()
+print("now charging")
+for n in range(2000):
+    if bank.charge(queue[0].order):
+        break
+    db.put("tries", str(n), True)`
+	e, _ := compile(level.Find("payment"), []byte(program), languages[0])
+	outage := e.players()[1]
+	run, err := outage.replay(outage.play(nil).next[:1])
+	if err != nil {
+		t.Fatal(err)
+	}
+	if rows := shorten(run); len(run.Events) < 2000 || len(rows) > 100 {
+		t.Errorf("%d events are shown in %d rows", len(run.Events), len(rows))
+	}
+}

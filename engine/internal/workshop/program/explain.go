@@ -142,7 +142,7 @@ var replacements = map[string]string{
 	"filter":      "[x for x in items if f(x)]",
 	"iter":        "next((x for x in items), None)",
 	"assert":      `if not ok: fail("why")`,
-	"pow":         "1 << n",
+	"pow":         "1 << n  # pow(2, n)",
 	"divmod":      "a // b, a % b",
 	"format":      `f"{x:.2f}"`,
 	"hex":         `f"{x:#x}"`,
