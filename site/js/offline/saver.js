@@ -152,8 +152,11 @@ export class Saver {
     const registration = await ownRegistration(this.scope);
     if (!registration) return;
     post(registration.active, "tidy");
+    // This request must come first. sw-off.js takes over as soon as the update has fetched it, but
+    // Chromium keeps it waiting if a request reaches the old worker at that moment.
+    const hosted = await hostedWorker(this.scope);
     await registration.update().catch(() => {}); // on failure, the saved course stays
-    if (await hostedWorker(this.scope) !== "gone") return;
+    if (hosted !== "gone") return;
     this.notice.clear(); // a worker that waits is another site's, and no new version
     showWithdrawnNotice(this.t, () => this.remove());
   }
