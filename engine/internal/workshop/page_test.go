@@ -3,6 +3,7 @@ package workshop
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -39,7 +40,10 @@ type pageCard struct {
 	Copies []struct{ Condition, Position string }
 	Rows   []struct {
 		Label string
-		Flag  struct{ Text string }
+		Flag  struct {
+			Text     string
+			IsMarked bool
+		}
 		Cells []struct {
 			Value, Word string
 			IsMarked    bool
@@ -50,7 +54,8 @@ type pageCard struct {
 		}
 	}
 	Batches []struct {
-		Fields []struct{ Bytes string }
+		Fields   []struct{ Bytes string }
+		IsMarked bool
 	}
 }
 
@@ -70,10 +75,10 @@ func (c pageCard) String() string {
 		for _, e := range row.Entries {
 			words = append(words, e.Key+"="+e.Value+pending[e.IsPending]+mark[e.IsMarked])
 		}
-		words = append(words, row.Flag.Text)
+		words = append(words, row.Flag.Text+mark[row.Flag.IsMarked])
 	}
 	for _, b := range c.Batches {
-		words = append(words, b.Fields[len(b.Fields)-1].Bytes)
+		words = append(words, b.Fields[len(b.Fields)-1].Bytes+mark[b.IsMarked])
 	}
 	return strings.Join(strings.Fields(strings.Join(words, " ")), " ")
 }
@@ -173,36 +178,39 @@ func TestThePageGetsTheCommandsReportInEachSearch_CI(t *testing.T) {
 	}
 }
 
+// atTheEnd is the text of a failure's last row.
+const atTheEnd = "The goal is not met."
+
 func TestThePictureFollowsTheHistory(t *testing.T) {
 	const outsideTransaction = "fails1.checks-outside-the-transaction"
 	for _, c := range []struct{ level, program, row, card, want string }{
 		{"produce", "start", "The power fails", "program", "power-off"},
 		{"produce", "start", "The power fails", "log", "[seq 0 page cache]"},
 		{"produce", "start", "The log loses", "log", "[seq 0 lost]"},
-		{"produce", "start", "is gone", "producers",
+		{"produce", "start", atTheEnd, "producers",
 			"[seq 0 acked at 0]! [seq 0 acked at 0] [seq 2 acked at 1] [seq 3 acked at 2]"},
-		{"dedup", "start", "twice", "log",
+		{"dedup", "start", atTheEnd, "log",
 			"[seq 0 on disk]! [seq 0 on disk] [seq 2 on disk] [seq 3 on disk] [seq 0 duplicate]!"},
 		{"recovery", "start", "changes from", "file", "..................... .......... .............x"},
 		{"commit", "start", "Cooks order 17", "kitchen", "cooked [#17]"},
 		{"commit", "start", "Cooks order 17", "program", "running position 3"},
 		{"commit", "start", "crashes", "program", "crashed"},
-		{"commit", "start", "not cooked", "broker", "topic orders [#17] [#12]! [#14] [#21] committed 4"},
+		{"commit", "start", atTheEnd, "broker", "topic orders [#17] [#12]! [#14] [#21] committed 4"},
 		{"parallel", "start", "cooks drop", "kitchen", "cooking cooked [#12]"},
 		{"parallel", "start", "Returns order 17", "broker",
 			"topic orders [#17] [#12] [marker] [#14] [#21] no commit yet"},
-		{"points", "start", "instead of", "database",
+		{"points", "start", atTheEnd, "database",
 			`table seen 17=True 12=True 14=True table points "blue"=50 "gold"=30!`},
 		{"points", outsideTransaction, "Sets the key", "database", "table seen 17=True?"},
 		{"points", outsideTransaction, "Commits the transaction", "database",
 			`table seen 17=True table points "gold"=30`},
 		{"points", outsideTransaction, "Commits offset", "program",
 			"frozen position 3 running position 3"},
-		{"payment", "start", "twice", "bank", "charged [#17]! [#17 again]! [#12] [#14]"},
+		{"payment", "start", atTheEnd, "bank", "charged [#17]! [#17 again]! [#12] [#14]"},
 		{"outbox", "start", "crashes", "shop", "new orders [#12] [#14] confirmed"},
 
-		{"parallel", "fails0.sees-gaps-only-inside-a-poll", "should be 8", "broker",
-			"topic orders [#35] [#8] [#41] [marker] [#26] [#3] [#19] [#50] committed 3"},
+		{"parallel", "fails0.sees-gaps-only-inside-a-poll", atTheEnd, "broker",
+			"topic orders [#35] [#8] [#41] [marker] [#26] [#3] [#19] [#50] committed 3!"},
 		{"dedup", "fails0.one-counter-for-all-producers", "Refuses", "producers",
 			"[seq 0 acked at 0] [seq 0 acked at 3] [seq 1 no ack] [seq 3 no ack] [seq 3 no ack]"},
 	} {
@@ -210,6 +218,43 @@ func TestThePictureFollowsTheHistory(t *testing.T) {
 		run := judgeInPage(t, lv, programNamed(t, lv, c.program), "", 1).Run
 		if got := run.cardAt(c.card, c.row); got != c.want {
 			t.Errorf("%s, %s after %q:\n got %s\nwant %s", c.level, c.card, c.row, got, c.want)
+		}
+	}
+}
+
+func TestTheLastPictureShowsWhatTheHeadlineMisses(t *testing.T) {
+	for _, c := range []struct{ level, program, card, want string }{
+		{"recovery", "", "file", "..................... .......... .............x!"},
+		{"commit", "", "kitchen", "cooked [#17] [#21] [#12 missing]!"},
+		{"dead-letter", "", "broker",
+			"topic orders [#17] [#12]! [#14] [#21] committed 4 topic orders-dlt [#12 missing]!"},
+		{"parallel", "", "kitchen", "cooking cooked [#12] [#14] [#21] [#17 missing]!"},
+		{"outbox", "", "broker", "topic orders [#12] [#14] [#17 missing]!"},
+		{"payment", "pass", "bank", "charged [#17 missing]!"},
+		{"points", "pass", "database", `table points "gold"=missing!`},
+		{"outbox", "producer.send('orders', shop.receive())", "database", "table orders 17=missing!"},
+	} {
+		lv := level.Find(c.level)
+		run := judgeInPage(t, lv, cmp.Or(c.program, lv.Start), "", 1).Run
+		if got := run.cardAt(c.card, atTheEnd); got != c.want {
+			t.Errorf("%s, %s:\n got %s\nwant %s", c.level, c.card, got, c.want)
+		}
+	}
+}
+
+func TestEachFailureEndsWithItsDamageMarked(t *testing.T) {
+	testtier.Require(t, testtier.Full)
+	const doesNoDamage = "fails0.one-at-a-time"
+	for _, lv := range level.All() {
+		for _, file := range programsOf(t, lv.Name).Files {
+			if !strings.HasPrefix(file.Name, "fails") || file.Name == doesNoDamage {
+				continue
+			}
+			answer := judgeInPage(t, lv, string(file.Data), "", 1)
+			last := answer.Run.Rows[len(answer.Run.Rows)-1]
+			if last.Text == atTheEnd && !strings.Contains(fmt.Sprint(last.Cards), "!") {
+				t.Errorf("%s, %s: nothing is marked: %.200s", lv.Name, file.Name, answer.Report)
+			}
 		}
 	}
 }

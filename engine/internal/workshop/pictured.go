@@ -2,7 +2,6 @@ package workshop
 
 import (
 	"bytes"
-	"cmp"
 	"slices"
 
 	"kaenlog/engine/internal/text/jsonenc"
@@ -58,8 +57,12 @@ func (p player) pictured(faults history) (jsonenc.Object, error) {
 	}, nil
 }
 
+// endRow leaves the problem to the headline, which stands above the picture.
 func endRow(run *world.Run, problem level.Problem) Row {
-	text := cmp.Or(problem.Headline, run.Say("The goal is met.", "ได้ตามเป้าหมาย"))
+	text := run.Say("The goal is met.", "ได้ตามเป้าหมาย")
+	if problem.Severity != level.None {
+		text = run.Say("The goal is not met.", "ไม่ได้ตามเป้าหมาย")
+	}
 	return Row{world.Event{Kind: endEvent, Text: text}, len(run.Events) - 1}
 }
 

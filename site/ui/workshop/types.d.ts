@@ -105,7 +105,7 @@ export interface CellRow {
   label: string;
   cells: Cell[];
   /** it stands before the cell with the index `at` */
-  flag?: { text: string; at: number };
+  flag?: { text: string; at: number; isMarked?: boolean };
 }
 
 export interface Cell {
@@ -141,7 +141,7 @@ export interface Entry {
 export interface FileCard extends Card {
   /** the names of a batch's fields */
   columns: string[];
-  batches: { label: string; fields: Field[] }[];
+  batches: { label: string; fields: Field[]; isMarked?: boolean }[];
 }
 
 export interface Field {

@@ -51,6 +51,7 @@ func checkCommit(c *checker) {
 			c.Describe("The kitchen repeats {0:order}: {1}.", "ครัวทำซ้ำ {0} ครั้ง คือ {1}",
 				len(repeats), repeats),
 			c.Say("This level allows one repeat for each crash.",
-				"ด่านนี้ยอมให้ซ้ำได้หนึ่งครั้งต่อหนึ่ง crash"))
+				"ด่านนี้ยอมให้ซ้ำได้หนึ่งครั้งต่อหนึ่ง crash"),
+			subjectsOf(repeats)...)
 	}
 }

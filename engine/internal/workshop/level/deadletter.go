@@ -59,7 +59,8 @@ func checkDeadLetter(c *checker) {
 	setAside := c.Kafka.Topic("orders-dlt").Sent
 	for _, o := range c.Setup.Uncookable {
 		if !slices.Contains(setAside, o) {
-			c.reportMissing(o, c.Say(`Order {0} is neither cooked nor in "orders-dlt".`,
+			missing := world.Missing{Order: o, Place: "orders-dlt"}
+			c.reportMissing(missing, c.Say(`Order {0} is neither cooked nor in "orders-dlt".`,
 				`ครัวไม่ได้ทำ order {0} และ order นี้ก็ไม่อยู่ใน "orders-dlt"`, o.ID))
 		}
 	}

@@ -52,12 +52,13 @@ func (c *checker) canComeAgain(order world.Order) bool {
 }
 
 // reportMissing reports that the work on an order is not done, and whether it still could be.
-func (c *checker) reportMissing(order world.Order, headline string) {
+func (c *checker) reportMissing(missing world.Missing, headline string) {
+	order := missing.Order
 	isCooking := slices.ContainsFunc(c.Kitchen.Cooking, func(r world.Record) bool {
 		return r.Order == order
 	})
 	if isCooking || c.DB.Holds(order) || c.canComeAgain(order) {
-		c.reportUndone(headline, order)
+		c.reportUndone(headline, order, missing)
 		return
 	}
 	commit, offset := c.commitPast(order)
@@ -65,7 +66,7 @@ func (c *checker) reportMissing(order world.Order, headline string) {
 		c.Say("Line {0} commits offset {1}, past this order at offset {2}, so no restart reads it again.",
 			"บรรทัด {0} commit offset {1} ซึ่งเลย order นี้ที่ offset {2} ไปแล้ว เริ่มโปรแกรมใหม่ก็จะไม่ได้อ่านอีก",
 			commit.Line, commit.Offset, offset),
-		order, commit)
+		order, commit, missing)
 }
 
 // commitPast returns the commit since which an order cannot come again, and the offset of the
@@ -90,6 +91,13 @@ func (c *checker) lastOffsetOf(order world.Order) (offset int64) {
 	return offset
 }
 
+func subjectsOf(orders []world.Order) (subjects []any) {
+	for _, o := range orders {
+		subjects = append(subjects, o)
+	}
+	return subjects
+}
+
 // usualRepeats is how many repeats a fault causes in an ordinary consumer: those of one poll.
 const usualRepeats = 3
 
@@ -106,7 +114,8 @@ func (c *checker) checkCooked(orders ...world.Order) {
 	for _, o := range orders {
 		n := count(c.Kitchen.Cooked, o)
 		if n == 0 {
-			c.reportMissing(o, c.Say("Order {0} is not cooked.", "ครัวไม่ได้ทำ order {0}", o.ID))
+			c.reportMissing(world.Missing{Order: o, Place: world.Cooked},
+				c.Say("Order {0} is not cooked.", "ครัวไม่ได้ทำ order {0}", o.ID))
 		}
 		if n > 1 && len(c.Faults) == 0 {
 			headline := c.Say("Order {0} is cooked {1}.", "ครัวทำ order {0} ไป {1}", o.ID, c.times(n))

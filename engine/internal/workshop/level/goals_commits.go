@@ -44,7 +44,7 @@ func (c *checker) checkLastCommit(severity Severity) {
 		"โปรแกรมที่เริ่มใหม่จะอ่านจาก committed offset ค่านี้จึงต้องเป็น offset ของ record ล่าสุดที่ทำเสร็จบวกหนึ่ง")
 	switch {
 	case committed > end: // it would skip the next order
-		c.report(Unmet, headline, detail)
+		c.report(Unmet, headline, detail, world.CommittedOffset{})
 		return
 	case committed < 0:
 		headline = c.Say("The program never commits an offset.", "โปรแกรมไม่เคย commit offset เลย")
@@ -58,7 +58,7 @@ func (c *checker) checkLastCommit(severity Severity) {
 		detail += c.Say(" We stopped waiting after {0} empty polls.",
 			" เราเลิกรอหลังจาก poll ไม่ได้อะไร {0} ครั้งติดกัน", world.MaxEmptyPolls)
 	}
-	c.reportCommit(severity, headline, detail)
+	c.reportCommit(severity, headline, detail, world.CommittedOffset{})
 }
 
 func (c *checker) checkLastCommitIsHighest() {
@@ -76,7 +76,7 @@ func (c *checker) checkLastCommitIsHighest() {
 				"commit ครั้งสุดท้ายถอยจาก offset {0} กลับไปเป็น {1}", highest.Offset, last.Offset),
 			c.Say("A restart would read finished records again.",
 				"ถ้าเริ่มโปรแกรมใหม่ จะได้อ่าน record ที่ทำเสร็จแล้วซ้ำอีก"),
-			highest, last)
+			highest, last, world.CommittedOffset{})
 	}
 }
 

@@ -54,12 +54,12 @@ type Level struct {
 
 // realClients is true of all levels in which the program is an application.
 var realClients = message{
-	"A real client differs from these calls. Its send returns before the ack, so wait for the ack " +
-		"to know whether it has succeeded. It reports a failure as an exception, and not as False. " +
-		"Its consumer commits on a timer, unless you set enable.auto.commit=false.",
-	"client จริงต่างจากคำสั่งในด่านนี้ คือ send จะ return ก่อนได้ ack จึงต้องรอ ack ถึงจะรู้ว่าสำเร็จหรือไม่ " +
-		"เมื่อล้มเหลวจะได้ exception ไม่ใช่ False และ consumer จะ commit เองเป็นระยะ " +
-		"จึงต้องตั้ง enable.auto.commit=false",
+	"A real client's send returns before the ack, so wait for the ack to know whether it has " +
+		"succeeded. A failure is an exception or an error, and not False. Turn auto-commit off, or " +
+		"the consumer commits on a timer.",
+	"send ของ client จริงจะ return ก่อนได้ ack จึงต้องรอ ack ถึงจะรู้ว่าสำเร็จหรือไม่ " +
+		"เมื่อล้มเหลวจะได้ exception หรือ error ไม่ใช่ False และต้องปิด auto-commit " +
+		"ไม่อย่างนั้น consumer จะ commit เองเป็นระยะ",
 }
 
 // AtWorkParagraphs returns AtWork, and for an application what is different in a real client.
@@ -127,8 +127,8 @@ type Problem struct {
 	Headline string
 	Detail   string // may be ""
 
-	// Subjects are what the page marks in the picture and the history: a world.Order, world.Batch
-	// or world.Commit, or a customer's name.
+	// Subjects are what the page marks in the picture and the history: a world.Order, world.Batch,
+	// world.Extent or world.Commit, a customer's name, or a type of world/subjects.go.
 	Subjects []any
 
 	// RedoesWork says that the run also misses a rule on commits, or repeats more than an ordinary
@@ -159,8 +159,8 @@ func (c *checker) report(severity Severity, headline, detail string, subjects ..
 }
 
 // reportUndone reports work that is not lost, although the program does not do it.
-func (c *checker) reportUndone(headline string, subject any) {
-	c.report(Unmet, headline, c.whyUndone(), subject)
+func (c *checker) reportUndone(headline string, subjects ...any) {
+	c.report(Unmet, headline, c.whyUndone(), subjects...)
 }
 
 func (c *checker) whyUndone() string {

@@ -2,6 +2,7 @@ package level
 
 import (
 	"slices"
+	"strconv"
 
 	"go.starlark.net/starlark"
 
@@ -76,14 +77,16 @@ func checkOutbox(c *checker) {
 		c.report(Unmet,
 			c.Say("The orders reach the topic in the wrong order.", "order เข้า topic ผิดลำดับ"),
 			c.Describe("The table has {0}. The topic has {1}.", "ในตารางคือ {0} แต่ใน topic คือ {1}",
-				saved, sent))
+				saved, sent),
+			subjectsOf(outOfPlace(saved, sent))...)
 	}
 	if confirmed := len(c.Shop.Confirmed); confirmed+len(c.Faults) < len(c.orders) {
 		c.report(Unmet,
 			c.Say("The shop confirms {0} of {1} orders.", "ร้านยืนยันไป {0} จาก {1} order",
 				confirmed, len(c.orders)),
 			c.Say("This level allows one missing confirmation for each fault.",
-				"ด่านนี้ยอมให้ขาดการยืนยันได้หนึ่ง order ต่อหนึ่ง fault"))
+				"ด่านนี้ยอมให้ขาดการยืนยันได้หนึ่ง order ต่อหนึ่ง fault"),
+			c.unconfirmed()...)
 	}
 	c.checkSentOnce()
 	if c.exceedsRepeats(repeats) {
@@ -91,8 +94,28 @@ func checkOutbox(c *checker) {
 			c.Describe("The topic gets {0:repeat}: {1}.", "topic ได้ order ซ้ำ {0} ครั้ง คือ {1}",
 				len(repeats), repeats),
 			c.Say("This level allows one repeat for each fault.",
-				"ด่านนี้ยอมให้ซ้ำได้หนึ่งครั้งต่อหนึ่ง fault"))
+				"ด่านนี้ยอมให้ซ้ำได้หนึ่งครั้งต่อหนึ่ง fault"),
+			subjectsOf(repeats)...)
 	}
+}
+
+func (c *checker) unconfirmed() (missing []any) {
+	for _, o := range c.orders {
+		if !slices.Contains(c.Shop.Confirmed, o) {
+			missing = append(missing, world.Missing{Order: o, Place: world.Confirmed})
+		}
+	}
+	return missing
+}
+
+// outOfPlace returns the orders that have another place in a second list.
+func outOfPlace(orders, others []world.Order) (moved []world.Order) {
+	for i, o := range orders {
+		if slices.Index(others, o) != i {
+			moved = append(moved, o)
+		}
+	}
+	return moved
 }
 
 // savedOrders returns the orders in the table, or reports a row that is no order.
@@ -104,7 +127,8 @@ func (c *checker) savedOrders() (saved world.List[world.Order], ok bool) {
 			c.report(Unmet,
 				c.Describe(`The table "orders" has the key {0}.`, `ตาราง "orders" มี key {0}`, key),
 				c.Say("Each of its keys must be an order.id, as a number. Use another table for anything else.",
-					"ทุก key ในตารางนี้ต้องเป็น order.id แบบตัวเลข ข้อมูลอื่นให้เก็บในตารางอื่น"))
+					"ทุก key ในตารางนี้ต้องเป็น order.id แบบตัวเลข ข้อมูลอื่นให้เก็บในตารางอื่น"),
+				world.RowKey(key.String()))
 			return nil, false
 		}
 		if value == starlark.None {
@@ -121,17 +145,19 @@ func (c *checker) savedOrders() (saved world.List[world.Order], ok bool) {
 }
 
 func (c *checker) checkInBoth(o world.Order, isSaved, isSent bool) {
+	notSent := world.Missing{Order: o, Place: world.OrdersTopic}
+	notSaved := world.MissingRow{Table: "orders", Key: strconv.Itoa(o.ID)}
 	switch {
 	case isSaved && !isSent: // it is not lost, because the table has it
 		c.reportUndone(c.Say(`Order {0} is in the table "orders", but not in the topic "orders".`,
-			`order {0} อยู่ในตาราง "orders" แต่ไม่อยู่ใน topic "orders"`, o.ID), o)
+			`order {0} อยู่ในตาราง "orders" แต่ไม่อยู่ใน topic "orders"`, o.ID), o, notSent)
 	case isSent && !isSaved:
 		headline := c.Say(`Order {0} is in the topic "orders", but not in the table "orders".`,
 			`order {0} อยู่ใน topic "orders" แต่ไม่อยู่ในตาราง "orders"`, o.ID)
-		c.report(Damage, headline, "", o)
+		c.report(Damage, headline, "", o, notSaved)
 	case !isSaved && slices.Contains(c.Shop.Confirmed, o):
 		headline := c.Say(`Order {0} is confirmed, but is in neither the table nor the topic "orders".`,
 			`order {0} ยืนยันกับลูกค้าแล้ว แต่ไม่อยู่ทั้งในตารางและใน topic "orders"`, o.ID)
-		c.report(Damage, headline, "", o)
+		c.report(Damage, headline, "", o, notSaved, notSent)
 	}
 }

@@ -57,13 +57,14 @@ func checkPayment(c *checker) {
 	for _, o := range c.orders {
 		n := count(c.Bank.Charged, o)
 		notCharged := c.Say("Order {0} is not charged.", "ไม่ได้ตัดเงินค่า order {0}", o.ID)
+		missing := world.Missing{Order: o, Place: world.Charged}
 		switch {
 		case n == 0 && count(c.Bank.Ignored, o) > 0:
 			c.report(Damage, notCharged,
 				c.Say("The bank took it for a repeat, because another order had the same key.",
-					"ธนาคารเข้าใจว่าเป็นรายการซ้ำ เพราะ key ตรงกับของ order อื่น"), o)
+					"ธนาคารเข้าใจว่าเป็นรายการซ้ำ เพราะ key ตรงกับของ order อื่น"), o, missing)
 		case n == 0:
-			c.reportMissing(o, notCharged)
+			c.reportMissing(missing, notCharged)
 		case n > 1:
 			c.report(Damage,
 				c.Say("Order {0} is charged {1}.", "order {0} โดนตัดเงิน {1}", o.ID, c.times(n)),

@@ -2,6 +2,7 @@ package level
 
 import (
 	"slices"
+	"strconv"
 
 	"go.starlark.net/starlark"
 
@@ -40,13 +41,11 @@ var points = &Level{
 	},
 	AtWork: message{
 		"A commit is no lock: a copy that has lost its partition can still write to the database. " +
-			"This database runs one transaction at a time, but with PostgreSQL's or MySQL's default " +
-			"isolation, two copies can both pass the check. So give the id a unique key, and insert it " +
-			"first. In PostgreSQL a duplicate key aborts the transaction: use ON CONFLICT DO NOTHING, " +
-			"and add the points only if a row went in.",
+			"In PostgreSQL or MySQL, two copies can both pass the check, so give the id a unique key, " +
+			"and insert it first. In PostgreSQL a duplicate key aborts the transaction: use " +
+			"ON CONFLICT DO NOTHING, and add the points only if a row went in.",
 		"การ commit offset ไม่ใช่ lock โปรแกรมที่เสีย partition ไปแล้วยังเขียนฐานข้อมูลได้ " +
-			"ฐานข้อมูลในด่านนี้รันทีละ transaction แต่ด้วย isolation เริ่มต้นของ PostgreSQL หรือ MySQL " +
-			"โปรแกรมสองตัวอาจตรวจผ่านพร้อมกัน จึงควรตั้ง id เป็น unique key และ insert ก่อนทำอย่างอื่น " +
+			"ใน PostgreSQL หรือ MySQL โปรแกรมสองตัวอาจตรวจผ่านพร้อมกัน จึงควรตั้ง id เป็น unique key และ insert ก่อนทำอย่างอื่น " +
 			"ใน PostgreSQL ถ้า key ซ้ำ transaction จะ abort ทั้งก้อน ให้ใช้ ON CONFLICT DO NOTHING " +
 			"แล้วบวกแต้มเฉพาะเมื่อ insert ได้จริง",
 	},
@@ -85,8 +84,10 @@ func (c *checker) checkTotal(orders []world.Order) {
 		want += o.Price
 	}
 	stored, isFound, _ := c.DB.Saved("points").Get(starlark.String(customer)) // any string is a key
+	subjects := []any{customer}
 	if !isFound {
 		stored = starlark.MakeInt(0)
+		subjects = append(subjects, world.MissingRow{Table: "points", Key: strconv.Quote(customer)})
 	}
 	total, isNumber := starlark.AsFloat(stored)
 	if total == float64(want) {
@@ -98,8 +99,8 @@ func (c *checker) checkTotal(orders []world.Order) {
 	case !isNumber:
 		c.report(Unmet, headline, c.Say("A total must be a number.", "แต้มรวมต้องเป็นตัวเลข"), customer)
 	case total < float64(want) && slices.ContainsFunc(orders, c.canComeAgain):
-		c.reportUndone(headline, customer)
+		c.reportUndone(headline, subjects...)
 	default:
-		c.report(Damage, headline, "", customer)
+		c.report(Damage, headline, "", subjects...)
 	}
 }

@@ -67,13 +67,13 @@ func checkRecovery(c *checker) {
 				c.Say("Batch {0} is damaged, but the file keeps {1} of its bytes.",
 					"batch ที่ {0} เสีย แต่ file ยังเก็บ batch นี้ไว้ {1} byte", i+1, min(size, b.End)-b.Pos),
 				c.Say("The file should have {0:byte}, and has {1}.",
-					"file ควรเหลือ {0} byte แต่เหลือ {1} byte", b.Pos, size))
+					"file ควรเหลือ {0} byte แต่เหลือ {1} byte", b.Pos, size), b)
 		case !b.IsDamaged && size < b.End:
 			c.report(Damage,
 				c.Say("Batch {0} was intact, but the program has cut it off.",
 					"batch ที่ {0} ยังสมบูรณ์ แต่โปรแกรมตัดทิ้ง", i+1),
 				c.Say("To keep it, the file needs {0:byte}, and has only {1}.",
-					"file ต้องยาว {0} byte จึงจะเก็บ batch นี้ได้ครบ แต่เหลือแค่ {1} byte", b.End, size))
+					"file ต้องยาว {0} byte จึงจะเก็บ batch นี้ได้ครบ แต่เหลือแค่ {1} byte", b.End, size), b)
 		}
 		if b.IsDamaged {
 			return

@@ -24,6 +24,20 @@ func orderCells(orders []world.Order) (cells []cell) {
 	return cells
 }
 
+func (p Painter) missingWord() string { return p.Say("missing", "ขาด") }
+
+// withMissing adds a cell for each order that the verdict misses in a place.
+func (p Painter) withMissing(cells []cell, place string) []cell {
+	for _, subject := range p.Marked {
+		if missing, ok := subject.(world.Missing); ok && missing.Place == place {
+			c := orderCell(missing.Order)
+			c.look, c.word = "lost", p.missingWord()
+			cells = append(cells, c)
+		}
+	}
+	return cells
+}
+
 func (p Painter) recordCell(r world.Record) cell {
 	c := orderCell(r.Order)
 	c.caption = strconv.FormatInt(r.Offset, 10)
@@ -64,13 +78,13 @@ func (p Painter) topicRow(topic world.Topic) row {
 	}
 	// A repeat among the level's own records is no fault of the program.
 	markRepeats(cells[len(cells)-len(topic.Sent):], p.Say("again", "ซ้ำ"))
-	return row{label: "topic " + topic.Name, cells: cells}
+	return row{label: "topic " + topic.Name, cells: p.withMissing(cells, topic.Name)}
 }
 
 func (p Painter) kitchenCard(s *world.Snapshot) jsonenc.Object {
 	cooked := row{
 		label: p.Say("cooked", "ทำเสร็จแล้ว"),
-		cells: markRepeats(orderCells(s.Cooked), p.Say("again", "ซ้ำ")),
+		cells: p.withMissing(markRepeats(orderCells(s.Cooked), p.Say("again", "ซ้ำ")), world.Cooked),
 	}
 	if !p.Setup.Has("cooks") {
 		return p.card("kitchen", after, p.Say("kitchen", "ครัว"), cooked)
@@ -93,21 +107,22 @@ func (p Painter) bankCard(s *world.Snapshot) jsonenc.Object {
 	}
 	charged := row{
 		label: p.Say("charged", "ตัดเงินแล้ว"),
-		cells: markRepeats(cells, p.Say("again", "ซ้ำ")),
+		cells: p.withMissing(markRepeats(cells, p.Say("again", "ซ้ำ")), world.Charged),
 	}
 	return p.card("bank", after, p.Say("bank", "ธนาคาร"), charged)
 }
 
 func (p Painter) shopCard(s *world.Snapshot) jsonenc.Object {
 	waiting := orderCells(p.Setup.Orders[len(s.Received):])
+	confirmed := p.withMissing(orderCells(s.Confirmed), world.Confirmed)
 	return p.card("shop", before, p.Say("shop", "ร้าน"),
 		row{label: p.Say("new orders", "order ใหม่"), cells: waiting},
-		row{label: p.Say("confirmed", "ยืนยันแล้ว"), cells: orderCells(s.Confirmed)})
+		row{label: p.Say("confirmed", "ยืนยันแล้ว"), cells: confirmed})
 }
 
 func (p Painter) databaseCard(s *world.Snapshot) jsonenc.Object {
 	var tables jsonenc.List
-	for _, table := range s.Tables {
+	for _, table := range p.withMissingRows(s.Tables) {
 		var entries jsonenc.List
 		for _, r := range table.Rows {
 			entries = append(entries, p.entryOf(r))
@@ -126,13 +141,34 @@ func (p Painter) databaseCard(s *world.Snapshot) jsonenc.Object {
 		"title", p.Say("database", "ฐานข้อมูล"), "note", note, "rows", tables}
 }
 
+// withMissingRows adds each row that the verdict misses, and its table if that is missing too.
+func (p Painter) withMissingRows(tables []world.TableSnapshot) []world.TableSnapshot {
+	for _, subject := range p.Marked {
+		missing, ok := subject.(world.MissingRow)
+		if !ok {
+			continue
+		}
+		tables = slices.Clone(tables)
+		i := slices.IndexFunc(tables, func(t world.TableSnapshot) bool { return t.Name == missing.Table })
+		if i < 0 {
+			i = len(tables)
+			tables = append(tables, world.TableSnapshot{Name: missing.Table})
+		}
+		row := world.TableRow{Key: missing.Key, Value: p.missingWord()}
+		tables[i].Rows = append(slices.Clip(tables[i].Rows), row)
+	}
+	return tables
+}
+
 func (p Painter) entryOf(r world.TableRow) jsonenc.Object {
 	isMarked := slices.ContainsFunc(p.Marked, func(subject any) bool {
-		if order, ok := subject.(world.Order); ok {
-			return r.Key == strconv.Itoa(order.ID)
+		switch subject := subject.(type) {
+		case world.Order:
+			return r.Key == strconv.Itoa(subject.ID)
+		case string: // a customer
+			return r.Key == strconv.Quote(subject)
 		}
-		customer, ok := subject.(string)
-		return ok && r.Key == strconv.Quote(customer)
+		return subject == world.RowKey(r.Key)
 	})
 	return withoutEmpty(jsonenc.Object{"key", r.Key, "value", r.Value,
 		"isPending", r.IsPending, "isDeleted", r.IsDeleted, "isMarked", isMarked})

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/workshop/world"
 )
 
 // maxCells bounds a row, since a program can write any number of records.
@@ -52,7 +53,11 @@ func (p Painter) rowJSON(r row) jsonenc.Object {
 	}
 	object := jsonenc.Object{"label", r.label, "cells", cells}
 	if r.flag != "" {
-		object = append(object, "flag", jsonenc.Object{"text", r.flag, "at", min(r.flagAt, len(shown))})
+		object = append(object, "flag", withoutEmpty(jsonenc.Object{
+			"text", r.flag,
+			"at", min(r.flagAt, len(shown)),
+			"isMarked", p.isMarked(world.CommittedOffset{}),
+		}))
 	}
 	return object
 }
@@ -69,7 +74,7 @@ func (p Painter) cellJSON(c cell) jsonenc.Object {
 		"isDone", c.isDone,
 		"isDuplicate", c.isDuplicate,
 		"isMarker", c.isMarker,
-		"isMarked", slices.Contains(p.Marked, c.subject),
+		"isMarked", p.isMarked(c.subject),
 	})
 }
 

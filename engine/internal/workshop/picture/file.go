@@ -36,10 +36,11 @@ const (
 func (p Painter) fileCard(s *world.Snapshot) jsonenc.Object {
 	var batches jsonenc.List
 	for i, extent := range p.File.Batches {
-		batches = append(batches, jsonenc.Object{
+		batches = append(batches, withoutEmpty(jsonenc.Object{
 			"label", p.Say("batch {0}", "batch {0}", i+1),
 			"fields", p.fieldsOf(extent, s),
-		})
+			"isMarked", p.isMarked(extent),
+		}))
 	}
 	var names []string
 	for _, field := range fields {

@@ -4,6 +4,7 @@
 package picture
 
 import (
+	"slices"
 	"strings"
 
 	"kaenlog/engine/internal/text/jsonenc"
@@ -19,9 +20,11 @@ type Painter struct {
 
 	ShowsCustomers bool // a record's cell has its customer and its price
 
-	// Marked are the subjects of a problem, whose cells get a ring.
+	// Marked are the subjects of a problem. Each gets a ring, and what is missing is drawn too.
 	Marked []any
 }
+
+func (p Painter) isMarked(subject any) bool { return slices.Contains(p.Marked, subject) }
 
 // Where a card stands, seen from the program's.
 const (

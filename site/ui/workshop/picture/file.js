@@ -4,7 +4,7 @@ import { h } from "../../dom.js";
 import { grow, rightOf } from "../../stage/geometry.js";
 import { DOTTED, hatch, label, line, path, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
-import { PADDING, TITLE_HEIGHT, frameView } from "./frame.js";
+import { PADDING, TITLE_HEIGHT, frameView, ringView } from "./frame.js";
 
 /** @import { Child } from "../../dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
@@ -104,7 +104,8 @@ export function fileView(t, card, box) {
       label([batch.label, `${index + 1}`], box.x + PADDING, y + FIELD_HEIGHT / 2,
         { weight: 600, anchor: "start", max: labelWidth - 4 }),
       batch.fields.map((field, column) =>
-        fieldView(field, columnBox(column, y), FILLS[column] ?? "wash")));
+        fieldView(field, columnBox(column, y), FILLS[column] ?? "wash")),
+      batch.isMarked && ringView({ x: left, y, w: width, h: FIELD_HEIGHT }));
   });
   const [from, to] = [edgeOf(FIRST_UNDER_CRC), rightOf(box) - PADDING];
   return [frameView(card, box), heads, batches,

@@ -1,6 +1,6 @@
-// The outline and the title that each service's card has.
+// The outline and the title that each service's card has, and the ring around a failure's damage.
 
-import { rightOf } from "../../stage/geometry.js";
+import { grow, rightOf } from "../../stage/geometry.js";
 import { label, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 
@@ -20,3 +20,7 @@ export function frameView({ title, note = "" }, box) {
     label([note, ""], rightOf(box) - PADDING, y, { colour: "indigo", anchor: "end", max: room }),
   ];
 }
+
+/** @param {Box} box */
+export const ringView = (box) =>
+  rect(grow(box, 2), 7, "none", "differs", { "stroke-width": 3, "data-marked": true });

@@ -2,10 +2,10 @@
 
 import { h } from "../../dom.js";
 import { clamp, grow, rightOf } from "../../stage/geometry.js";
-import { cell, flag, flagWidth } from "../../stage/marks.js";
+import { cell, flag, flagHeight, flagWidth } from "../../stage/marks.js";
 import { DASHED, DOTTED, label, line, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
-import { PADDING, TITLE_HEIGHT, frameView } from "./frame.js";
+import { PADDING, TITLE_HEIGHT, frameView, ringView } from "./frame.js";
 
 /** @import { Child } from "../../dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
@@ -32,7 +32,7 @@ const MIN_CARD_WIDTH = 176;
 /** A cell's least and its usual width, by what it has to say. */
 const WIDTHS = {
   order: { least: 36, usual: 52 },
-  orderWithCustomer: { least: 48, usual: 52 },
+  orderWithWords: { least: 48, usual: 52 },
   batch: { least: 62, usual: 78 },
 };
 
@@ -42,7 +42,8 @@ function cellsIn(versions) {
   const cells = rows.flatMap((row) => row.cells);
   const isBatch = versions.some(({ id }) => id === "producers" || id === "log");
   const most = Math.max(1, ...rows.map((row) => row.cells.length));
-  const ofOrders = cells.some(({ above }) => above) ? WIDTHS.orderWithCustomer : WIDTHS.order;
+  const hasLongWords = cells.some(({ above, look }) => above || look === "lost");
+  const ofOrders = hasLongWords ? WIDTHS.orderWithWords : WIDTHS.order;
   return { cells, most, widths: isBatch ? WIDTHS.batch : ofOrders };
 }
 
@@ -81,10 +82,6 @@ function rowHeight(row, size) {
 export const serviceHeight = ({ rows }, size) => TITLE_HEIGHT + 5
   + Math.max(ENTRY_HEIGHT, rows.reduce((sum, row) => sum + rowHeight(row, size), 0));
 
-/** @param {Box} box */
-const ringView = (box) =>
-  rect(grow(box, 2), 7, "none", "differs", { "stroke-width": 3, "data-marked": true });
-
 /** @type {(spec: Cell, box: Box) => Child} */
 function cellView({ caption, tint, look, isDone, isMarker, isMarked, ...words }, box) {
   return h("g", null,
@@ -108,16 +105,18 @@ function cellsView(row, size, area) {
   const cells = row.cells.map((spec, index) => cellView(spec, boxAt(index)));
   if (!row.flag) return cells;
 
-  const { text, at } = row.flag;
+  const { text, at, isMarked } = row.flag;
   const isAtEnd = at >= row.cells.length;
   const box = boxAt(Math.min(at, row.cells.length - 1));
   const x = isAtEnd ? rightOf(box) + CELL_GAP / 2 : box.x - CELL_GAP / 2;
   const width = flagWidth(text);
   const left = x - width >= area.x - PADDING / 2 ? x - width
     : Math.min(x, rightOf(area) + PADDING / 2 - width);
+  const y = box.y + box.h + 14;
   const { pole, banner } = flag({ text, colour: "indigo", isSolid: false },
-    { x, left, foot: box.y + box.h / 2, y: box.y + box.h + 14 });
-  return [cells, h("g", null, pole, banner)];
+    { x, left, foot: box.y + box.h / 2, y });
+  const bannerBox = { x: left, y: y - flagHeight() / 2, w: width, h: flagHeight() };
+  return [cells, h("g", null, pole, banner, isMarked && ringView(bannerBox))];
 }
 
 /** @type {(entry: Entry, box: Box) => Child} */
