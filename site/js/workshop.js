@@ -71,11 +71,17 @@ export function enableWorkshop(host, { name, root: site, session, progress, down
     emit: (type, detail) => host.dispatchEvent(new CustomEvent(type, { detail, bubbles: true })),
   }, level, judge);
 
+  function followLink() {
+    workshop.openLink();
+    const target = document.getElementById(location.hash.slice(1));
+    if (target?.closest("[slot=debrief]")) workshop.revealInDebrief(target);
+  }
+
   lendToSlots(host);
   adoptStyles(root, [shellStyles, views.styles, styles]);
   useFontOf(host);
   let workshop = create();
-  workshop.openLink();
+  followLink();
   render(root, workshop.render());
   onceInView(find(root, ".player-stage"), () => workshop.playOpening());
   if (!downloadHint()) void workshop.preload();
@@ -88,7 +94,7 @@ export function enableWorkshop(host, { name, root: site, session, progress, down
     workshop = create();
     update();
   });
-  window.addEventListener("hashchange", () => workshop.openLink());
+  window.addEventListener("hashchange", followLink);
   // The single file shows another page by replacing the body.
   const leaving = new MutationObserver(() => {
     if (host.isConnected) return;

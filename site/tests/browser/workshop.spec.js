@@ -19,12 +19,76 @@ test("the starting program fails without an engine, and a row shows its line @sm
     await button("workshop.judge").click();
     await expectVerdict("fails");
     await expect(verdict.getByRole("heading")).toContainText("was acked, but is gone");
-    await expect(verdict.locator("[aria-current=step]")).toContainText(/^line 5log\.sync/);
+    await rows.last().click();
+    await expect(verdict.getByRole("img")).toHaveAccessibleName(/seq 0 lost/);
     await rows.first().click();
     await expect(page.locator(".program-editor .current")).toHaveCSS("--line-number", "2");
     expect(site.requests.filter((path) => path.includes(".wasm"))).toEqual([]);
     expect(await violations(page)).toEqual([]);
   });
+
+test.describe("a failure's playback", () => {
+  /** The clock stands still, and each runFor moves the playback on. */
+  async function startPlayback(page, site) {
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await page.clock.install();
+    const level = await openLevel(page, site.url + PRODUCE);
+    await page.clock.pauseAt(Date.now() + 600_000);
+    await level.button("workshop.judge").click();
+    await level.expectVerdict("fails");
+    return { ...level, picture: level.verdict.getByRole("img"),
+      row: level.verdict.locator("[aria-current=step]"),
+      line: page.locator(".program-editor .current") };
+  }
+
+  test("pauses at the fault, and plays on to the damage", async ({ page, site }) => {
+    const { line, picture, row, verdict } = await startPlayback(page, site);
+    await expect(line).toHaveCSS("--line-number", "2");
+    await page.clock.runFor(1800);
+    for (let second = 0; second < 2; second++) {
+      await expect(row).toHaveAttribute("data-kind", "fault");
+      await expect(line).toHaveCSS("--line-number", "5");
+      await expect(picture).toHaveAccessibleName(/power cut.*seq 0 page cache/);
+      await page.clock.runFor(1000);
+    }
+    await page.clock.runFor(7000);
+    await expect(row).toHaveAttribute("data-kind", "end");
+    await expect(picture).toHaveAccessibleName(/seq 0 lost/);
+    await expect(verdict.locator("[data-card=log] [data-marked]")).toHaveCount(1);
+    await expect(line).toHaveCSS("--line-number", "5");
+    await expect(verdict.locator("[data-kind=fault]")).toBeInViewport();
+  });
+
+  test("skips to the damage when the reader picks a line", async ({ page, site }) => {
+    const { line, picture } = await startPlayback(page, site);
+    const numbers = page.locator(".program-editor pre").first();
+    const { width, height } = await numbers.boundingBox();
+    await numbers.click({ position: { x: width / 2, y: height * 2.5 / 6 } }); // line 3 of 6
+    await expect(picture).toHaveAccessibleName(/seq 0 lost/);
+    await page.clock.runFor(10_000);
+    await expect(line).toHaveCSS("--line-number", "3");
+  });
+
+  test("is at the damage at once with reduced motion", async ({ page, site }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    const { button, verdict } = await openLevel(page, `${site.url}en/workshop-commit.html`);
+    await button("workshop.judge").click();
+    await verdict.getByRole("heading", { name: "Order 12 is not cooked." }).waitFor();
+    expect(await verdict.getByRole("img").getAttribute("aria-label")).toContain("#12 missing");
+  });
+});
+
+test("a link leads to the debrief's program before the level is solved", async ({ page, site }) => {
+  await page.goto(`${site.url}en/client-calls.html`);
+  await page.getByRole("link", { name: "A transactional outbox" }).click();
+  const box = page.getByRole("group", { name: "In your code" });
+  await expect(box.getByText("In your code")).toBeInViewport();
+  await box.getByRole("radio", { name: "Python" }).check();
+  await box.getByText("Run the whole program").click();
+  const { data } = await download(box.getByRole("link", { name: "outbox.py" }));
+  expect(String(data)).toContain("producer.flush()");
+  expect(await violations(page)).toEqual([]);
+});
 
 test("the keyboard alone solves a level @smoke @firefox", async ({ page, site }) => {
   const said = listen(page);

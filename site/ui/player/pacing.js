@@ -7,6 +7,7 @@
  * @typedef {object} Pace
  * @property {number} motionMs the most that the beats may take to move, apart from the key beat
  * @property {number} totalMs how far pauses for reading may stretch the whole
+ * @property {number} [keyHoldMs] how long the key beat's end state stands, if not the usual time
  */
 /**
  * @typedef {object} Timing
@@ -74,7 +75,8 @@ const lengthOf = (timings) => timings.reduce((sum, each) => sum + each.moveMs + 
  * @param {Pace} pace
  * @param {{ key: Beat | undefined, isCalm: boolean, sentenceOf: (beat: Beat) => string }} options
  */
-export function schedule(beats, { motionMs, totalMs }, { key, isCalm, sentenceOf }) {
+export function schedule(beats, pace, { key, isCalm, sentenceOf }) {
+  const { motionMs, totalMs, keyHoldMs = KEY_HOLD_MS } = pace;
   const rateWith = (/** @type {Beat[]} */ moving) => Math.max(1, moving
     .reduce((sum, beat) => beat === key ? sum : sum + naturalMs(beat, isCalm), 0) / motionMs);
   const skipsRoutine = isCalm || rateWith(beats) > MAX_HURRY;
@@ -94,7 +96,7 @@ export function schedule(beats, { motionMs, totalMs }, { key, isCalm, sentenceOf
         speaking = undefined;
       }
       /** @type {Timing} */
-      const timing = { beat, told: speaking?.beat, holdMs: isKey && !isCalm ? KEY_HOLD_MS : 0,
+      const timing = { beat, told: speaking?.beat, holdMs: isKey && !isCalm ? keyHoldMs : 0,
         moveMs: isKey ? KEY_MS : msOf(beat) };
       if (isKey || spoken.has(beat)) {
         if (speaking) speaking.holdMs = Math.max(0, unreadMs);

@@ -15,6 +15,7 @@ import { breakLine, indent, lineAt, moveDown, moveUp, outdent, selectLine } from
  * @typedef {object} Hooks
  * @property {(text: string) => void} onInput
  * @property {() => void} onSubmit
+ * @property {() => void} onPick called before a line is picked
  * @property {() => void} update
  */
 
@@ -103,6 +104,7 @@ export class ProgramEditor {
       onFocus: () => void (this.#takesTab = false),
       onInput: () => this.#reportInput(),
       onPickLine: (line) => {
+        this.#hooks.onPick();
         this.#picked = line;
         this.#hooks.update();
       },

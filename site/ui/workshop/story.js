@@ -5,12 +5,16 @@
 
 /** @typedef {Story & { run: Run }} RunStory */
 
+/** @param {{ kind: string }} rowOrEvent */
+export const isFault = ({ kind }) => kind === "fault";
+
 /** @type {(row: Row, index: number) => StoryEvent} */
-function eventOf({ kind, message, call, text }, index) {
-  const isFault = kind === "fault"; // the scrubber marks a local event of this kind
+function eventOf(row, index) {
+  const { kind, message, call, text } = row;
   return {
     id: index + 1, timeMs: 0, kind, label: call ?? "", text,
-    from: "program", to: isFault ? null : message?.card ?? null,
+    from: "program",
+    to: isFault(row) ? null : message?.card ?? null, // the scrubber marks a fault that is local
     weight: kind === "call" ? 1 : 2, key: true,
     fate: null, error: null, request: null, cause: null, partitions: [], records: [], changes: [],
   };
@@ -21,8 +25,7 @@ export const storyOf = (run) =>
   ({ run, setup: [], steps: run.rows.map((row, i) => [eventOf(row, i)]), complete: true });
 
 /**
- * Returns how many rows have been played when a failure first shows: up to its first fault, or all.
+ * Returns how many rows there are up to the first fault, or else all.
  * @param {Run} run
  */
-export const firstFaultOf = ({ rows }) =>
-  rows.findIndex(({ kind }) => kind === "fault") + 1 || rows.length;
+export const firstFaultOf = ({ rows }) => rows.findIndex(isFault) + 1 || rows.length;

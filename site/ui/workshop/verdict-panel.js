@@ -7,7 +7,7 @@ import { Player } from "../player/player.js";
 import { icon } from "../stage/shapes.js";
 import { historyView } from "./history.js";
 import { WorkshopPicture } from "./picture/picture.js";
-import { firstFaultOf, storyOf } from "./story.js";
+import { firstFaultOf, isFault, storyOf } from "./story.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
@@ -15,6 +15,11 @@ import { firstFaultOf, storyOf } from "./story.js";
 /** @import { Progress, Run } from "./types.js" */
 
 const VERDICT_ICONS = { holds: "ok", fails: "cross", invalid: "error", unfinished: "wait" };
+
+/** The history has the words, so the only pause is at the first fault. */
+const FAILURE_PACE = { motionMs: 6000, totalMs: 0, keyHoldMs: 1500 };
+
+const prefersReducedMotion = () => window.matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /** @type {(t: Translate, run: Run) => string} */
 const survivalText = (t, { otherData, faults }) =>
@@ -51,17 +56,30 @@ export class VerdictPanel {
   }
 
   /** The row at the playhead. */
-  get row() {
+  get #row() {
     return this.#run?.rows[this.#player.playhead.count - 1];
   }
 
-  /** Gives a new verdict to the player. A failure stops at its first fault. */
+  /** The row whose line is marked, and that is kept in view. A failure ends on its first fault. */
+  get markedRow() {
+    const row = this.#row;
+    const isDamage = row?.kind === "end" && this.#session.shown.report?.verdict === "fails";
+    return isDamage ? this.#run?.rows.find(isFault) ?? row : row;
+  }
+
+  /**
+   * Gives a new verdict to the player, which always comes to rest at the end, where the picture
+   * shows what the headline says. A failure with a fault plays there, and pauses at that fault.
+   */
   sync() {
     const { shown } = this.#session;
     if (shown === this.#loaded) return;
     this.#loaded = shown;
     this.#load(shown.run);
-    if (shown.report && shown.run) this.#player.moveTo(firstFaultOf(shown.run));
+    if (!shown.report || !shown.run) return;
+    const { rows } = shown.run;
+    if (!rows.some(isFault) || prefersReducedMotion()) this.#player.moveTo(rows.length);
+    else this.#player.playTo(rows.length, FAILURE_PACE, (events) => events.find(isFault));
   }
 
   /** Plays the starting program without a fault, unless the reader has done something else. */
@@ -69,20 +87,22 @@ export class VerdictPanel {
     const { playhead } = this.#player;
     if (this.#session.shown.report || playhead.position > 0) return;
     const end = playhead.beats.length;
-    if (window.matchMedia("(prefers-reduced-motion: reduce)").matches) this.#player.moveTo(end);
+    if (prefersReducedMotion()) this.#player.moveTo(end);
     else this.#player.playTo(end, PACES.story);
   }
 
-  pause() {
-    this.#player.pause();
+  /** Skips the rest of what is playing, so that the picture does not stop short of its words. */
+  finish() {
+    if (this.#player.isPlaying) this.#player.finish();
   }
 
   /**
    * @param {object} state
    * @param {boolean} state.isStale the editor has another program than the verdict is about
    * @param {string | null} state.held the reader's last program that held
+   * @param {boolean} state.isDebriefLinked a link has led to a place in the debrief
    */
-  view({ isStale, held }) {
+  view({ isStale, held, isDebriefLinked }) {
     const t = this.#t;
     const { shown: { report }, controller } = this.#session;
     const holds = report?.verdict === "holds";
@@ -92,8 +112,9 @@ export class VerdictPanel {
     h("div", { class: "verdict-head" }, this.#headView(isStale, held)),
     this.#run && this.#playerView(),
     holds ? this.#successView() : this.#historyView(),
-    !holds && held !== null && h("details", { class: "debrief" },
-      h("summary", null, t("workshop.solved-before")), h("slot", { name: "debrief" })));
+    !holds && (held !== null || isDebriefLinked) && h("details", { class: "debrief" },
+      h("summary", null, t(held === null ? "workshop.debrief" : "workshop.solved-before")),
+      h("slot", { name: "debrief" })));
   }
 
   /** @param {Run | undefined} run */
@@ -142,13 +163,13 @@ export class VerdictPanel {
     const player = this.#player;
     player.prepare({});
     return player.box(player.surfaces.stage.view(), player.transport.view(null),
-      h("p", { "class": "spoken", "aria-live": "polite" }, !player.isPlaying && this.row?.text));
+      h("p", { "class": "spoken", "aria-live": "polite" }, !player.isPlaying && this.#row?.text));
   }
 
   #historyView() {
     const player = this.#player;
-    return this.#run && historyView(this.#t, this.#run.rows, player.playhead.count,
-      (count) => player.moveTo(count));
+    return this.#run && historyView(this.#t, this.#run.rows,
+      { current: this.#row, inView: this.markedRow }, (count) => player.moveTo(count));
   }
 
   /** The debrief gives way to the history while the reader watches one. */

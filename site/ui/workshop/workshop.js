@@ -47,6 +47,7 @@ export class Workshop {
   #help;
   #reportLesson;
   #isLinkBroken = false;
+  #isDebriefLinked = false;
 
   /**
    * @param {Context} context
@@ -65,6 +66,7 @@ export class Workshop {
     this.#editor = new ProgramEditor(t, host, {
       onInput: (text) => this.#edit(() => this.#draft.type(text)),
       onSubmit: () => void this.#judge(),
+      onPick: () => this.#verdictPanel.finish(), // or the history would take the mark back
       update,
     });
     this.#programPanel = new ProgramPanel(t, level, this.#draft, {
@@ -100,7 +102,7 @@ export class Workshop {
   /** Stops whatever it is doing. */
   stop() {
     this.#session.controller.stop();
-    this.#verdictPanel.pause();
+    this.#verdictPanel.finish();
   }
 
   /** The picture has come into view. */
@@ -115,6 +117,19 @@ export class Workshop {
     this.#isLinkBroken = linked === null;
     this.#draft.showLinked(linked);
     this.#context.update();
+  }
+
+  /**
+   * Shows a place in the debrief, even before the level is solved.
+   * @param {Element} target
+   */
+  revealInDebrief(target) {
+    this.#isDebriefLinked = true;
+    this.#context.update();
+    requestAnimationFrame(() => {
+      this.#find("details.debrief")?.setAttribute("open", "");
+      target.scrollIntoView();
+    });
   }
 
   render() {
@@ -137,7 +152,8 @@ export class Workshop {
           this.#alert, controller.state === "failed" && h("i", { mount: reveal })),
         this.#help.view(() => this.#replace(this.#level.solution)),
         h("slot", { name: "reference" })),
-      this.#verdictPanel.view({ isStale, held: this.#work.held }));
+      this.#verdictPanel.view(
+        { isStale, held: this.#work.held, isDebriefLinked: this.#isDebriefLinked }));
   }
 
   get #isStale() {
@@ -157,7 +173,7 @@ export class Workshop {
 
   #editorView() {
     const { report } = this.#session.shown;
-    const row = this.#isStale ? undefined : this.#verdictPanel.row;
+    const row = this.#isStale ? undefined : this.#verdictPanel.markedRow;
     const mark = { line: row?.line ?? 0, isFault: row?.kind === "fault" || row?.kind === "error" };
     const errors = !this.#isStale && report?.verdict === "invalid" && report.line
       ? [{ line: report.line, message: report.details.join(" ") }] : [];
@@ -167,7 +183,7 @@ export class Workshop {
   /** @param {() => void} change alters the draft */
   #edit(change) {
     change();
-    this.#verdictPanel.pause();
+    this.#verdictPanel.finish();
     this.#isLinkBroken = false;
     if (readShareLink(location.hash) !== undefined) { // or a reload would undo the change
       history.replaceState(history.state, "", withoutShare(location.href));
@@ -186,7 +202,7 @@ export class Workshop {
   async #judge() {
     const { text, isLinked } = this.#draft;
     this.#editor.dropPick();
-    this.#verdictPanel.pause();
+    this.#verdictPanel.finish();
     const judging = this.#session.judge(text);
     revealVerdict(this.#find(".verdict"));
     const verdict = await judging;

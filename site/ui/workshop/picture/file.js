@@ -105,7 +105,7 @@ export function fileView(t, card, box) {
         { weight: 600, anchor: "start", max: labelWidth - 4 }),
       batch.fields.map((field, column) =>
         fieldView(field, columnBox(column, y), FILLS[column] ?? "wash")),
-      batch.isMarked && ringView({ x: left, y, w: width, h: FIELD_HEIGHT }));
+      batch.isMarked && ringView(grow({ x: left, y, w: width, h: FIELD_HEIGHT }, -1)));
   });
   const [from, to] = [edgeOf(FIRST_UNDER_CRC), rightOf(box) - PADDING];
   return [frameView(card, box), heads, batches,
