@@ -8,11 +8,11 @@ import (
 	"regexp"
 )
 
-// programsDir holds the programs that the lessons show under "In your code".
+// programsDir holds the programs that the lessons show under "In your code", a module of its own.
 const programsDir = "site/content/programs"
 
-// programTests matches the tests that run those programs, each in a process of its own.
-const programTests = "^TestLessonProgramsRunIn"
+// programTests, with a language after it, matches the tests that run those programs.
+const programTests = "^TestLessonPrograms(Run|SurviveFaults)In"
 
 // The Python linters are pinned, so that a new release cannot fail an unchanged program.
 const (
@@ -30,17 +30,18 @@ func (s *session) hasVenv() bool {
 	return err == nil
 }
 
-func (s *session) pythonPrograms() error {
+// programsWithoutJava leaves the Go programs' output to the CI tier.
+func (s *session) programsWithoutJava() error {
 	err := s.require(venv)
 	if err != nil {
 		return err
 	}
-	return s.withClients("1", "-run="+programTests+"Python$")
+	return s.withClients("1", "-timeout=20m", "-run="+programTests+"(Go|Python)$")
 }
 
 // javaPrograms runs only two at a time, because each JVM first compiles its program.
 func (s *session) javaPrograms() error {
-	return s.withClients("all", "-parallel=2", "-run="+programTests+"Java$")
+	return s.withClients("all", "-parallel=2", "-timeout=20m", "-run="+programTests+"Java$")
 }
 
 func (s *session) programsOnKafka() error {

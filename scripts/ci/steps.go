@@ -55,7 +55,8 @@ var slowChecks = []step{
 	{"nginx", "the manual's configuration in nginx", (*session).nginxTests},
 	{"clients", "kcat and the Python and Node clients against klog serve", (*session).clientTests},
 	{"producers", "klog audit against what six clients send", (*session).producerTests},
-	{"programs", "the lessons' Python programs against klog serve", (*session).pythonPrograms},
+	{"programs", "the lessons' Python and Go programs against klog serve, also with faults",
+		(*session).programsWithoutJava},
 	{"go-js", "Go tests compiled to wasm, in Node", (*session).jsTests},
 	{"bench", "tests of the benchmark module", (*session).benchTests},
 	{"install", "make install, make package and the git-URL install", (*session).installTests},
@@ -79,8 +80,8 @@ var benchmarks = []step{
 	{"browser", "another name for site", (*session).siteBench},
 }
 
-// goCode is all Go code of this repository.
-var goCode = []string{"./engine/...", "./wasm/...", "./scripts/...", "./" + programsDir + "/..."}
+// goCode is all Go code of the main module.
+var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
 
 // concurrent lists the packages that start goroutines or promise to be safe in several.
 var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", "./engine/segment",
@@ -124,9 +125,10 @@ func (s *session) gofmt() error {
 
 func (s *session) vet() error {
 	clients := command{dir: clientsDir, args: []string{"go", "vet", "."}}
+	programs := command{dir: programsDir, args: []string{"go", "vet", "./..."}}
 	wasm := command{env: browserEnv, args: []string{"go", "vet", "./engine/...", "./wasm/..."}}
 	return errors.Join(s.show(compiling(onGoCode("go", "vet"))), s.show(compiling(clients)),
-		s.show(compiling(wasm)))
+		s.show(compiling(programs)), s.show(compiling(wasm)))
 }
 
 // crossVet uses the flags of a release build, so that both share the build cache.
@@ -150,6 +152,7 @@ func (s *session) staticcheck() error {
 	}
 	tool := filepath.Join(dir, "staticcheck")
 	return errors.Join(s.show(onGoCode(tool)), s.show(command{dir: clientsDir, args: []string{tool}}),
+		s.show(command{dir: programsDir, args: []string{tool, "./..."}}),
 		s.show(command{env: browserEnv, args: append([]string{tool, "./wasm/..."}, differInWasm...)}))
 }
 

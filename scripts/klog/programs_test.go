@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -31,7 +32,7 @@ type lessonProgram struct {
 }
 
 // loadLessonPrograms reads the programs as the site's build does, so that the tests run the very
-// files and commands that a reader gets.
+// files and commands that a reader gets. The language's Setup also installs the programs' drivers.
 func loadLessonPrograms(t *testing.T, languageID string) lessonPrograms {
 	var errs source.Errors
 	programs, languages := program.Load(os.DirFS("../.."), &errs)
@@ -48,6 +49,9 @@ func loadLessonPrograms(t *testing.T, languageID string) lessonPrograms {
 		for _, variant := range p.Variants {
 			if variant.ID == languageID {
 				found.byName[name] = lessonProgram{variant, p}
+				if variant.Driver != "" && !slices.Contains(found.Setup, variant.Driver) {
+					found.Setup = append(found.Setup, variant.Driver)
+				}
 			}
 		}
 	}
@@ -61,7 +65,7 @@ func TestLessonProgramsNameTheirCommands(t *testing.T) {
 	for _, language := range []string{"java", "python", "go"} {
 		for _, p := range loadLessonPrograms(t, language).byName {
 			header, _, _ := strings.Cut(p.Whole, "\nimport ")
-			for _, command := range []string{p.program.Serve, p.Run} {
+			for _, command := range []string{p.program.Serve, p.Driver, p.Run} {
 				if !strings.Contains(header, command+"\n") {
 					t.Errorf("the header of %s must have the command: %s", p.File, command)
 				}
@@ -74,16 +78,23 @@ func TestLessonProgramsNameTheClientsThatAreTested(t *testing.T) {
 	java := loadLessonPrograms(t, "java")
 	python := loadLessonPrograms(t, "python")
 	golang := loadLessonPrograms(t, "go")
+	goModule := readRootFile(t, program.Dir+"/go.mod")
 	pins := []struct{ client, place, text, pattern string }{
 		{java.Client, "pom.xml", java.Contents["pom.xml"], "<version>VERSION</version>"},
 		{python.Client, "its setup", strings.Join(python.Setup, "\n"), "==VERSION"},
 		{golang.Client, "its setup", strings.Join(golang.Setup, "\n"), "@vVERSION"},
-		{golang.Client, "go.mod", readRootFile(t, "go.mod"), "/franz-go vVERSION\n"},
+		{golang.Client, "go.mod", goModule, "/franz-go vVERSION\n"},
 	}
 	for _, pin := range pins {
 		_, version, _ := strings.Cut(pin.client, " ")
 		if !strings.Contains(pin.text, strings.ReplaceAll(pin.pattern, "VERSION", version)) {
 			t.Errorf("languages.json names %s, but %s has another version", pin.client, pin.place)
+		}
+	}
+	for _, p := range golang.byName {
+		module := strings.NewReplacer("go get ", "", "@", " ").Replace(p.Driver)
+		if !strings.Contains(goModule, module+"\n") {
+			t.Errorf("%s needs %s, but go.mod has another version", p.File, module)
 		}
 	}
 }
@@ -92,26 +103,34 @@ func TestLessonProgramsRunInGo_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	language := loadLessonPrograms(t, "go")
 	if !testtier.Includes(testtier.Full) {
-		// A reader's setup needs the network. The repository's module has the same client.
+		// A reader's setup asks the network each time. The programs' module has the same releases.
 		language.Setup = nil
-		language.Contents["go.mod"] = readRootFile(t, "go.mod")
-		language.Contents["go.sum"] = readRootFile(t, "go.sum")
+		language.Contents["go.mod"] = readRootFile(t, program.Dir+"/go.mod")
+		language.Contents["go.sum"] = readRootFile(t, program.Dir+"/go.sum")
 	}
 	runLessonPrograms(t, language, setUpReaderFolder(t, language))
 }
 
-func TestLessonProgramsRunInPython(t *testing.T) {
+func needLessonClients(t *testing.T) {
 	if os.Getenv("KLOG_TEST_CLIENTS") == "" {
 		t.Skip("run: go run ./scripts/ci -all -only tools,programs")
 	}
+}
+
+func needLessonJava(t *testing.T) {
+	if !allClients() {
+		t.Skip("run: go run ./scripts/ci kafka -only java,programs")
+	}
+}
+
+func TestLessonProgramsRunInPython(t *testing.T) {
+	needLessonClients(t)
 	language := loadLessonPrograms(t, "python")
 	runLessonPrograms(t, language, setUpReaderFolder(t, language))
 }
 
 func TestLessonProgramsRunInJava(t *testing.T) {
-	if !allClients() {
-		t.Skip("run: go run ./scripts/ci kafka -only java,programs")
-	}
+	needLessonJava(t)
 	language := loadLessonPrograms(t, "java")
 	dir := setUpReaderFolder(t, language)
 	runAsReader(t, dir, `javac --release 17 -Xlint -Werror -cp "target/dependency/*" -d lint *.java`)

@@ -19,6 +19,9 @@ import (
 const (
 	workshopPage = "workshop" // the list of levels
 	levelPrefix  = "workshop-"
+
+	// clientCallsPage has the application levels' calls in real clients.
+	clientCallsPage = "client-calls"
 )
 
 // levelPages returns the name of each level's page.
@@ -42,6 +45,8 @@ type levelView struct {
 
 	Hints                  []hint
 	Excerpts               []template.HTML
+	ClientCallsURL         string        // "" unless the program is an application
+	RealProgram            template.HTML // ends the debrief
 	LessonURL, LessonTitle string
 	Next                   *document // nil for the last level
 
@@ -61,10 +66,12 @@ type levelData struct {
 
 // layOutLevel lays out a level's page. The element arranges all of it, even the h1.
 func (d *document) layOutLevel() {
-	n, isDirective := d.root.LastChild().(*markdown.Directive)
-	if d.root.ChildCount() != 2 || !isDirective || n.Name != "level" || n.Arg == "" ||
-		!n.HasChildren() {
-		d.errs.Add(source.Start(d.file), "want only an h1, and :::level LESSON with the hints")
+	var n *markdown.Directive
+	if d.root.ChildCount() >= 2 {
+		n, _ = d.root.FirstChild().NextSibling().(*markdown.Directive)
+	}
+	if n == nil || n.Name != "level" || n.Arg == "" || !n.HasChildren() {
+		d.errs.Add(source.Start(d.file), "want an h1, and then :::level LESSON with the hints")
 		return
 	}
 	l := &layout{document: d}
@@ -104,10 +111,29 @@ func (l *layout) levelView(n *markdown.Directive) levelView {
 	for _, name := range args[1:] {
 		view.Excerpts = append(view.Excerpts, l.excerpt(n, name))
 	}
+	if lv.Track.Name == "application" {
+		view.ClientCallsURL = l.href(mention{l.pos(n), clientCallsPage})
+	}
 	if index+1 < len(pages) {
 		view.Next = l.pages[pages[index+1]]
 	}
+	for block := n.NextSibling(); block != nil; block = block.NextSibling() {
+		view.RealProgram += l.realProgram(block)
+	}
 	return view
+}
+
+// realProgram renders what follows a level's hints: a program, or a paragraph that links to one.
+func (l *layout) realProgram(n ast.Node) template.HTML {
+	if box, isDirective := n.(*markdown.Directive); isDirective && box.Name == "code" {
+		l.addToOutline(n, ":::code "+box.Arg)
+		return l.program(box)
+	}
+	if n.Kind() != ast.KindParagraph {
+		l.errorf(n, "want only :::code or paragraphs after :::level")
+		return ""
+	}
+	return l.html(n)
 }
 
 func (l *layout) starlark(n ast.Node, code string) template.HTML {

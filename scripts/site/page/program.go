@@ -125,7 +125,7 @@ func (l *layout) languageSetup(n *markdown.Directive) template.HTML {
 // programsOnKafka renders ":::on-kafka": a link to each program that needs no klog serve.
 func (e *edition) programsOnKafka() template.HTML {
 	var links []menuLink
-	for _, name := range e.order {
+	for _, name := range slices.Concat(e.order, e.levelPages()) {
 		d := e.pages[name]
 		for _, n := range markdown.Children(d.root) {
 			box, isDirective := n.(*markdown.Directive)

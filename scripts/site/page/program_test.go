@@ -68,6 +68,7 @@ func addProgram(t *testing.T, site fstest.MapFS) {
 		"programs/tea/Tea.java":      teaProgram,
 		"programs/tea/tea.go":        teaProgram,
 		"programs/tea/serve.txt":     "klog serve --drop-ack 2\n",
+		"programs/tea/driver.go.txt": "go get teapot\n",
 		"programs/tea/output.txt":    "one tea\n",
 		"programs/tea/output.go.txt": "two teas\n",
 		"en/code.md":                 programSetup,
@@ -97,7 +98,7 @@ func TestEachTabOfAProgramHasItsCodeCommandsAndOutput(t *testing.T) {
 		"<mark>send(a &lt; b);\n</mark>", "Java waits.", "Go waits too.",
 		`href="downloads.html#klog"`, `href="code.html#java"`,
 		">klog serve --drop-ack 2<", ">java Tea.java<", ">one tea\n<",
-		`href="code.html#go"`, ">go run tea.go<", ">two teas\n<", "It orders tea.")
+		`href="code.html#go"`, ">go get teapot<", ">go run tea.go<", ">two teas\n<", "It orders tea.")
 }
 
 func TestOnlyAProgramWithoutAFaultIsSaidToRunOnKafka(t *testing.T) {

@@ -125,6 +125,7 @@ func (e *edition) levelEntries(other *edition) (all []SearchEntry) {
 		d := e.pages[name]
 		all = append(all, SearchEntry{Kind: "level", Href: hrefOf(name), Title: d.Heading,
 			Text: d.Description, Hints: []string{d.Title, other.pages[name].Heading}})
+		all = append(all, d.codeEntries()...)
 	}
 	return all
 }

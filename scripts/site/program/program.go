@@ -50,6 +50,7 @@ type Variant struct {
 	ID, Name string // "java" and "Java"
 	File     string // without its folder
 	Client   string // the Kafka client that File uses; "" for shell commands
+	Driver   string // the command that installs its database driver; "" if it needs none
 	Run      string // the command that runs File; "" for shell commands
 	Output   string // what it prints; may be "" for shell commands
 }
@@ -122,6 +123,9 @@ func (f folder) program(languages []Language) Program {
 			Client: language.Client,
 			Run:    strings.ReplaceAll(language.Run, "FILE", file),
 		})
+		if name := "driver." + v.ID + ".txt"; f.has(name) {
+			v.Driver = strings.TrimSpace(f.read(name))
+		}
 		if v.Output == "" {
 			f.errs.Add(p.Pos, "want what %s prints in output.txt or output.%s.txt", file, v.ID)
 		}
