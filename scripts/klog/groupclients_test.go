@@ -151,10 +151,16 @@ func (g *testGroup) awaitMembers(count int) (owned map[string][]int32) {
 // committed returns the stored offset of each partition, or -1.
 func (g *testGroup) committed() []int64 {
 	g.t.Helper()
-	response, err := (&kmsg.OffsetFetchRequest{Group: "g"}).RequestWith(g.ctx, g.admin)
+	return g.committedBy("g", int(g.partitions))
+}
+
+// committedBy is committed for any group that reads one topic.
+func (g *testGroup) committedBy(group string, partitions int) []int64 {
+	g.t.Helper()
+	response, err := (&kmsg.OffsetFetchRequest{Group: group}).RequestWith(g.ctx, g.admin)
 	g.must(err)
 	g.must(kerr.ErrorForCode(response.ErrorCode))
-	offsets := slices.Repeat([]int64{-1}, int(g.partitions))
+	offsets := slices.Repeat([]int64{-1}, partitions)
 	for _, topic := range response.Topics {
 		for _, p := range topic.Partitions {
 			g.must(kerr.ErrorForCode(p.ErrorCode))
