@@ -30,7 +30,7 @@ var brokerClaims = map[string]map[string]int{
 	"timeouts": {`the response is delayed .*\n.* APPEND at offset 1`: 1, `APPEND`: 2},
 	"replicas": {`acks=all → NOT_ENOUGH_REPLICAS: injected`: 4, `APPEND`: 1},
 	"failover": {`seq 1\.\.1, .* NOT_LEADER_OR_FOLLOWER: injected`: 3, `APPEND`: 3},
-	"points":   {`APPEND at offsets? (\d\.\.)?3\b`: 1, `points .* leaves the group`: 1},
+	"points":   {`APPEND at offsets? (\d\.\.)?3\b`: 1, `points-demo .* leaves the group`: 1},
 	"outbox":   {`sends 1 record, seq \d\.\.\d, .* acks=all → APPEND`: 3},
 	"transactions": {
 		`the producer aborts; .* goes to bills-0, orders-0`:  1,

@@ -88,6 +88,8 @@ func outboxWith(fault func(*outboxRun)) func(*programRun) error {
 		r.createTopics(1, "orders")
 		r.shop = r.launch("shop", "outbox")
 		r.startRelay()
+		_, err := io.WriteString(r.shop.stdin, "\n,,7\n9,gold,-1\n") // which it must refuse
+		r.must(err)
 		fault(r)
 		r.awaitRule()
 		if r.rule != "" {
@@ -176,6 +178,9 @@ func (r *outboxRun) checkGoal() error {
 	records := r.recordsOf("orders")
 	sent := withoutRepeats(records)
 	for _, order := range saved {
+		if !slices.Contains(shopOrders, order) {
+			return fmt.Errorf("the table has %s, which is no order", order)
+		}
 		if !slices.Contains(sent, order) {
 			return fmt.Errorf("%s is in the table, but not in the topic: %v", order, records)
 		}

@@ -19,7 +19,7 @@ import (
 var (
 	earlyOrders = [][]string{
 		{"35,red,20", "41,red,20", "35,red,20", "3,teal,60", "26,red,15"},
-		{"8,pink,45", "19,pink,25"},
+		{"8,pink,45", "tea", "19,pink,25"},
 	}
 	lateOrders = [][]string{{"3,teal,60", "50,teal,10"}, {"8,pink,45"}}
 
@@ -84,6 +84,9 @@ func pointsWith(fault func(*pointsRun)) func(*programRun) error {
 		if members := r.members(); len(members) > 0 {
 			r.t.Errorf("it has stopped, but has not left its group: %v", members)
 		}
+		if rejected := r.query("SELECT DISTINCT value FROM rejected"); fmt.Sprint(rejected) != "[tea]" {
+			return fmt.Errorf("the rejected records are %v, want only tea", rejected)
+		}
 		points := r.query("SELECT * FROM points ORDER BY customer")
 		if !slices.Equal(points, wantedPoints) {
 			return fmt.Errorf("the points are %v, want %v", points, wantedPoints)
@@ -137,7 +140,7 @@ func freezePoints(r *pointsRun) {
 	r.service = first
 	first.signal(syscall.SIGCONT)
 	first.await(func() error {
-		if !strings.Contains(first.printed(), "order") {
+		if !strings.Contains(first.printed(), "already counted") {
 			return errors.New("the first copy has handled no order of its old poll")
 		}
 		return nil
@@ -154,7 +157,7 @@ func (r *pointsRun) startService() {
 		r.must(err)
 		r.must(kerr.ErrorForCode(response.ErrorCode))
 	}
-	r.service = r.launch("service", "points")
+	r.service = r.launch("service", "rejected")
 }
 
 func (r *pointsRun) members() (ids []string) {

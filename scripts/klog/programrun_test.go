@@ -37,7 +37,7 @@ func startProgramRun(t *testing.T, folder, command, database, rule string) *prog
 	}
 }
 
-// launch starts the program as a reader would, and waits until it has created a table.
+// launch starts the program as a reader would, and waits until it has created its last table.
 func (r *programRun) launch(argument, table string) *driver {
 	r.t.Helper()
 	script := `cd "$0" && exec ` + r.command + " " + argument

@@ -44,6 +44,23 @@ function onceInView(element, callback) {
 }
 
 /**
+ * A reader who follows a link of the debrief and comes back finds it open there again.
+ * @param {HTMLElement} host
+ * @param {(link: HTMLElement) => void} reveal
+ */
+function keepPlaceInDebrief(host, reveal) {
+  const links = all("[slot=debrief] a:not([download])", host);
+  for (const [debriefLink, link] of links.entries()) {
+    link.addEventListener("click",
+      () => history.replaceState({ ...history.state, debriefLink }, ""));
+  }
+  const followed = links[history.state?.debriefLink];
+  if (!followed) return;
+  followed.closest("details")?.setAttribute("open", "");
+  reveal(followed);
+}
+
+/**
  * @param {HTMLElement} host
  * @param {Page} page
  */
@@ -82,6 +99,7 @@ export function enableWorkshop(host, { name, root: site, session, progress, down
   useFontOf(host);
   let workshop = create();
   followLink();
+  keepPlaceInDebrief(host, (link) => workshop.revealInDebrief(link));
   render(root, workshop.render());
   onceInView(find(root, ".player-stage"), () => workshop.playOpening());
   if (!downloadHint()) void workshop.preload();

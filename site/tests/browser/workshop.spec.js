@@ -88,6 +88,12 @@ test("a link leads to the debrief's program before the level is solved", async (
   const { data } = await download(box.getByRole("link", { name: "outbox.py" }));
   expect(String(data)).toContain("producer.flush()");
   expect(await violations(page)).toEqual([]);
+
+  const setUp = box.getByRole("link", { name: "set up a folder for Python" });
+  await setUp.click();
+  await page.waitForURL(/code\.html#python/);
+  await page.goBack();
+  await expect(setUp).toBeInViewport();
 });
 
 test("the keyboard alone solves a level @smoke @firefox", async ({ page, site }) => {

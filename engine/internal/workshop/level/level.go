@@ -55,11 +55,11 @@ type Level struct {
 // realClients is true of all levels in which the program is an application.
 var realClients = message{
 	"A real client's send returns before the ack, so wait for the ack to know whether it has " +
-		"succeeded. A failure is an exception or an error, and not False. Turn auto-commit off, or " +
-		"the consumer commits on a timer.",
+		"succeeded. A failure is an exception or an error, and not False. A real consumer " +
+		"commits its offsets on a timer, so turn its auto-commit off.",
 	"send ของ client จริงจะ return ก่อนได้ ack จึงต้องรอ ack ถึงจะรู้ว่าสำเร็จหรือไม่ " +
-		"เมื่อล้มเหลวจะได้ exception หรือ error ไม่ใช่ False และต้องปิด auto-commit " +
-		"ไม่อย่างนั้น consumer จะ commit เองเป็นระยะ",
+		"เมื่อล้มเหลวจะได้ exception หรือ error ไม่ใช่ False ส่วน consumer จริงจะ commit offset " +
+		"เองเป็นระยะ จึงต้องปิด auto-commit",
 }
 
 // AtWorkParagraphs returns AtWork, and for an application what is different in a real client.

@@ -44,15 +44,15 @@ var outbox = &Level{
 			"จึงต้องให้ฐานข้อมูลจำว่าอะไรยังไม่ได้ส่ง และลบรายการออกเมื่อได้ ack แล้วเท่านั้น วิธีนี้เรียกว่า transactional outbox",
 	},
 	AtWork: message{
-		"The relay that sends is usually a process of its own, or reads the database's change log. " +
-			"Relaying only when idle passes only here. To keep the order, you need ORDER BY, a record " +
-			"key and a single relay. With two writers, a cursor can skip a row that commits late, so " +
-			"delete or mark each row that is sent. An order can still be sent twice, so its consumers " +
-			"must be idempotent.",
-		"ปกติตัวส่งจะแยกเป็นอีก process หรืออ่านจาก change log ของฐานข้อมูล การส่งเฉพาะตอนว่างผ่านได้แค่ในด่านนี้ " +
-			"ถ้าจะรักษาลำดับ ต้องมี ORDER BY มี key ของ record และมีตัวส่งแค่ตัวเดียว ถ้ามีผู้เขียนสองตัว " +
-			"การไล่อ่านด้วย cursor อาจข้ามแถวที่ commit ช้า จึงควรลบหรือทำเครื่องหมายทีละแถวที่ส่งแล้ว " +
-			"ถึงอย่างนั้น order ก็ยังซ้ำได้ consumer ปลายทางจึงต้อง idempotent",
+		"The relay that sends is usually a process of its own. One that sends only when the shop is " +
+			"idle passes here, but a busy shop is never idle. To keep the sequence, you need ORDER BY, " +
+			"a record key and a single relay. Delete each sent row, and do not just remember the last " +
+			"id: with two writers, a lower id can commit later. An order can still be sent twice, so " +
+			"its consumers must be idempotent.",
+		"ปกติตัวส่งจะแยกเป็นอีก process ถ้าส่งเฉพาะตอนที่ร้านว่างก็ผ่านด่านนี้ได้ แต่ร้านที่งานเยอะไม่เคยว่าง " +
+			"ถ้าจะรักษาลำดับ ต้องมี ORDER BY มี key ของ record และมีตัวส่งแค่ตัวเดียว " +
+			"ให้ลบแถวที่ส่งแล้วทีละแถว อย่าจำแค่ id ล่าสุด เพราะถ้าสอง process เขียนพร้อมกัน " +
+			"id ที่ต่ำกว่าอาจ commit ทีหลัง ถึงอย่างนั้น order ก็ยังซ้ำได้ consumer ปลายทางจึงต้อง idempotent",
 	},
 	Setup: world.Setup{
 		Uses:   []string{"shop", "db", "producer"},
@@ -78,7 +78,7 @@ func checkOutbox(c *checker) {
 			c.Say("The orders reach the topic in the wrong order.", "order เข้า topic ผิดลำดับ"),
 			c.Describe("The table has {0}. The topic has {1}.", "ในตารางคือ {0} แต่ใน topic คือ {1}",
 				saved, sent),
-			subjectsOf(outOfPlace(saved, sent))...)
+			firstOutOfPlace(saved, sent))
 	}
 	if confirmed := len(c.Shop.Confirmed); confirmed+len(c.Faults) < len(c.orders) {
 		c.report(Unmet,
@@ -108,14 +108,14 @@ func (c *checker) unconfirmed() (missing []any) {
 	return missing
 }
 
-// outOfPlace returns the orders that have another place in a second list.
-func outOfPlace(orders, others []world.Order) (moved []world.Order) {
+// firstOutOfPlace returns the first order that has another place in a second list, or nil.
+func firstOutOfPlace(orders, others []world.Order) any {
 	for i, o := range orders {
 		if slices.Index(others, o) != i {
-			moved = append(moved, o)
+			return o
 		}
 	}
-	return moved
+	return nil
 }
 
 // savedOrders returns the orders in the table, or reports a row that is no order.

@@ -40,12 +40,13 @@ var points = &Level{
 			"order ที่มาซ้ำก็ไม่มีผล วิธีนี้เรียกว่า idempotent consumer",
 	},
 	AtWork: message{
-		"A commit is no lock: a copy that has lost its partition can still write to the database. " +
-			"In PostgreSQL or MySQL, two copies can both pass the check, so give the id a unique key, " +
-			"and insert it first. In PostgreSQL a duplicate key aborts the transaction: use " +
+		"An offset commit is no lock: a copy that has lost its partition can still write to the " +
+			"database. In PostgreSQL or MySQL, two copies can both pass the check, so give the id a " +
+			"unique key, and insert it first. In PostgreSQL a duplicate key aborts the transaction: use " +
 			"ON CONFLICT DO NOTHING, and add the points only if a row went in.",
 		"การ commit offset ไม่ใช่ lock โปรแกรมที่เสีย partition ไปแล้วยังเขียนฐานข้อมูลได้ " +
-			"ใน PostgreSQL หรือ MySQL โปรแกรมสองตัวอาจตรวจผ่านพร้อมกัน จึงควรตั้ง id เป็น unique key และ insert ก่อนทำอย่างอื่น " +
+			"ใน PostgreSQL หรือ MySQL โปรแกรมสองตัวอาจตรวจผ่านพร้อมกัน " +
+			"จึงควรตั้ง id เป็น unique key และ insert ก่อนทำอย่างอื่น " +
 			"ใน PostgreSQL ถ้า key ซ้ำ transaction จะ abort ทั้งก้อน ให้ใช้ ON CONFLICT DO NOTHING " +
 			"แล้วบวกแต้มเฉพาะเมื่อ insert ได้จริง",
 	},

@@ -31,7 +31,7 @@ func (p Painter) withMissing(cells []cell, place string) []cell {
 	for _, subject := range p.Marked {
 		if missing, ok := subject.(world.Missing); ok && missing.Place == place {
 			c := orderCell(missing.Order)
-			c.look, c.word = "lost", p.missingWord()
+			c.subject, c.look, c.word = missing, "lost", p.missingWord()
 			cells = append(cells, c)
 		}
 	}
@@ -100,7 +100,8 @@ func (p Painter) bankCard(s *world.Snapshot) jsonenc.Object {
 	var cells []cell
 	for _, charge := range s.Charges {
 		c := orderCell(charge.Order)
-		if charge.Key != "" {
+		c.word = charge.Key
+		if isShort := len(charge.Key) <= 2; isShort && charge.Key != "" { // a cell has little room
 			c.word = "key " + charge.Key
 		}
 		cells = append(cells, c)

@@ -16,11 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.text.ParseException;
 import java.util.List;
 import java.util.Properties;
 import java.util.Scanner;
 import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -30,6 +30,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public class Outbox {
   static final String BROKERS = System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "127.0.0.1:9092");
   static final String EXAMPLES = "17,gold,40\n12,blue,30\n14,gold,50\n";
+
+  // An id, a customer and a price.
+  static final Pattern ORDER = Pattern.compile("([^,\\s]+),([^,\\s]+),([0-9]{1,9})");
 
   static final String DATABASE =
       "jdbc:sqlite:shop.db"
@@ -55,9 +58,15 @@ public class Outbox {
   record Row(long id, String key, String value) {}
 
   // Saves and confirms each order. A customer who gets no answer can send the same id again.
-  static void shop(Connection db, Scanner lines) throws SQLException, ParseException {
+  static void shop(Connection db, Scanner lines) throws SQLException {
     while (lines.hasNextLine()) {
-      Order order = parse(lines.nextLine().strip());
+      String line = lines.nextLine().strip();
+      var match = ORDER.matcher(line);
+      if (!match.matches()) {
+        System.err.println("\"" + line + "\" is not an order such as 17,gold,40");
+        continue;
+      }
+      var order = new Order(match.group(1), match.group(2), Long.parseLong(match.group(3)));
       String outcome = save(db, order) ? "confirmed" : "already confirmed";
       System.out.println("order " + order.id() + " is " + outcome);
     }
@@ -89,6 +98,7 @@ public class Outbox {
 
   // Sends for ever. It is safe to stop at any moment, since a row stays until it has its ack.
   static void relay(Connection db) throws InterruptedException {
+    System.out.println("watching the outbox; stop with Ctrl-C");
     while (true) {
       // After a failure, start with a new producer: some errors leave the old one unusable.
       try (var producer = newProducer()) {
@@ -134,14 +144,6 @@ public class Outbox {
     return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 
-  static Order parse(String line) throws ParseException {
-    String[] fields = line.split(",", -1);
-    if (fields.length != 3 || !fields[2].matches("-?\\d{1,18}")) {
-      throw new ParseException("\"" + line + "\" is not an order such as 17,gold,40.", 0);
-    }
-    return new Order(fields[0], fields[1], Long.parseLong(fields[2]));
-  }
-
   // Runs a statement, and returns how many rows it has changed.
   static int update(Connection db, String sql, Object... values) throws SQLException {
     try (var statement = db.prepareStatement(sql)) {
@@ -173,7 +175,7 @@ public class Outbox {
       }
     } catch (ExecutionException | KafkaException failure) {
       fail(failure.getMessage() + "\nIs the broker running at " + BROKERS + "?");
-    } catch (SQLException | ParseException failure) {
+    } catch (SQLException failure) {
       fail(failure.getMessage());
     }
   }

@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -33,6 +34,9 @@ import (
 var brokers = cmp.Or(os.Getenv("BOOTSTRAP_SERVERS"), "127.0.0.1:9092")
 
 const examples = "17,gold,40\n12,blue,30\n14,gold,50\n"
+
+// orderPattern matches an id, a customer and a price.
+var orderPattern = regexp.MustCompile(`^([^,\s]+),([^,\s]+),([0-9]{1,9})$`)
 
 const database = "shop.db" +
 	"?_pragma=busy_timeout(30000)" + // how long to wait for a lock
@@ -60,10 +64,14 @@ type order struct {
 func shop(db *sql.DB, input io.Reader) error {
 	lines := bufio.NewScanner(input)
 	for lines.Scan() {
-		o, err := parse(strings.TrimSpace(lines.Text()))
-		if err != nil {
-			return err
+		line := strings.TrimSpace(lines.Text())
+		match := orderPattern.FindStringSubmatch(line)
+		if match == nil {
+			fmt.Fprintf(os.Stderr, "%q is not an order such as 17,gold,40\n", line)
+			continue
 		}
+		price, _ := strconv.ParseInt(match[3], 10, 64) // it has only digits
+		o := order{match[1], match[2], price}
 		isNew, err := save(db, o)
 		if err != nil {
 			return err
@@ -107,6 +115,7 @@ func save(db *sql.DB, o order) (bool, error) {
 
 // relay sends for ever. It is safe to stop at any moment, since a row stays until it has its ack.
 func relay(ctx context.Context, db *sql.DB) error {
+	fmt.Println("watching the outbox; stop with Ctrl-C")
 	for {
 		// After a failure, start with a new producer: some errors leave the old one unusable.
 		producer, err := newProducer()
@@ -161,17 +170,6 @@ func newProducer() (*kgo.Client, error) {
 		kgo.RecordDeliveryTimeout(15*time.Second),
 		kgo.AllowIdempotentProduceCancellation(),
 	)
-}
-
-func parse(line string) (order, error) {
-	fields := strings.Split(line, ",")
-	if len(fields) == 3 {
-		price, err := strconv.ParseInt(fields[2], 10, 64)
-		if err == nil {
-			return order{fields[0], fields[1], price}, nil
-		}
-	}
-	return order{}, fmt.Errorf("%q is not an order such as 17,gold,40", line)
 }
 
 // update runs a statement, and returns how many rows it has changed.

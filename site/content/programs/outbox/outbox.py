@@ -15,6 +15,7 @@ no broker. With "relay", it sends until you stop it. Run only one relay.
 from __future__ import annotations
 
 import os
+import re
 import sqlite3
 import sys
 import time
@@ -26,6 +27,7 @@ from confluent_kafka import KafkaError, KafkaException, Message, Producer
 
 BROKERS = os.environ.get("BOOTSTRAP_SERVERS", "127.0.0.1:9092")
 EXAMPLES = ["17,gold,40", "12,blue,30", "14,gold,50"]
+ORDER = re.compile(r"([^,\s]+),([^,\s]+),([0-9]{1,9})")  # id, customer and price
 
 SCHEMA = """
     CREATE TABLE IF NOT EXISTS orders (
@@ -48,7 +50,11 @@ class Order(NamedTuple):
 def shop(db: sqlite3.Connection, lines: Iterable[str] = sys.stdin) -> None:
     """Save and confirm each order. A customer who gets no answer can send the same id again."""
     for line in lines:
-        order = parse(line.strip())
+        match = ORDER.fullmatch(line.strip())
+        if not match:
+            print(f'"{line.strip()}" is not an order such as 17,gold,40', file=sys.stderr)
+            continue
+        order = Order(match[1], match[2], int(match[3]))
         outcome = "confirmed" if save(db, order) else "already confirmed"
         print(f"order {order.id} is {outcome}", flush=True)
 
@@ -71,6 +77,7 @@ def save(db: sqlite3.Connection, order: Order) -> bool:
 
 def relay(db: sqlite3.Connection) -> None:
     """Send for ever. It is safe to stop at any moment, since a row stays until it has its ack."""
+    print("watching the outbox; stop with Ctrl-C", flush=True)
     while True:
         try:
             # After a failure, start with a new producer: some errors leave the old one unusable.
@@ -116,14 +123,6 @@ def new_producer() -> Producer:
             "log_level": 2,  # only for this demo: hide the log line for each failed connection
         }
     )
-
-
-def parse(line: str) -> Order:
-    try:
-        order_id, customer, price = line.split(",")
-        return Order(order_id, customer, int(price))
-    except ValueError:
-        sys.exit(f'"{line}" is not an order such as 17,gold,40.')
 
 
 def open_database() -> sqlite3.Connection:

@@ -13,13 +13,13 @@
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.text.ParseException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -38,6 +38,9 @@ public class Points {
   static final List<String> EXAMPLES =
       List.of("17,gold,40", "12,blue,30", "17,gold,40", "14,gold,50");
 
+  // An id, a customer and a price.
+  static final Pattern ORDER = Pattern.compile("([^,\\s]+),([^,\\s]+),([0-9]{1,9})");
+
   static final String DATABASE =
       "jdbc:sqlite:points.db"
           + "?busy_timeout=30000" // how long to wait for a lock
@@ -47,7 +50,8 @@ public class Points {
   static final List<String> SCHEMA =
       List.of(
           "CREATE TABLE IF NOT EXISTS counted (order_id TEXT PRIMARY KEY)",
-          "CREATE TABLE IF NOT EXISTS points (customer TEXT PRIMARY KEY, total BIGINT NOT NULL)");
+          "CREATE TABLE IF NOT EXISTS points (customer TEXT PRIMARY KEY, total BIGINT NOT NULL)",
+          "CREATE TABLE IF NOT EXISTS rejected (place TEXT NOT NULL, value TEXT NOT NULL)");
 
   // The insert is also the check. After a separate SELECT, another copy could count an order first.
   //lesson:begin points
@@ -58,24 +62,24 @@ public class Points {
   static final String ADD_POINTS = """
       INSERT INTO points VALUES (?, ?)
       ON CONFLICT (customer) DO UPDATE SET total = points.total + excluded.total""";
-
-  record Order(String id, String customer, long price) {}
+  static final String SET_ASIDE = "INSERT INTO rejected VALUES (?, ?)";
 
   // Counts orders until it has read limit records. If one fails, it commits nothing more.
-  static void consume(Connection db, long limit) throws SQLException, ParseException {
+  static void consume(Connection db, String group, long limit) throws SQLException {
     var closed = new CompletableFuture<Void>();
-    try (var consumer = new KafkaConsumer<String, String>(consumerConfig())) {
+    try (var consumer = new KafkaConsumer<String, String>(consumerConfig(group))) {
       // Stop in good order on Ctrl-C and SIGTERM, so that the consumer leaves its group at once.
       Runtime.getRuntime().addShutdownHook(new Thread(() -> {
         consumer.wakeup();
         closed.join();
       }));
+      consumer.listTopics(Duration.ofSeconds(15)); // fails if no broker is running
       consumer.subscribe(List.of("orders"));
       long handled = 0;
       while (handled < limit) {
         var records = consumer.poll(Duration.ofSeconds(1));
         for (var record : records) {
-          handle(db, parse(record));
+          handle(db, record);
         }
         if (!records.isEmpty()) {
           commit(consumer);
@@ -89,12 +93,20 @@ public class Points {
     }
   }
 
-  static void handle(Connection db, Order order) throws SQLException {
-    if (award(db, order.id(), order.customer(), order.price())) {
-      System.out.printf(
-          "order %s gives %s %s points%n", order.id(), order.customer(), order.price());
+  static void handle(Connection db, ConsumerRecord<String, String> record) throws SQLException {
+    String value = Objects.toString(record.value(), "");
+    var order = ORDER.matcher(value);
+    if (!order.matches()) {
+      setAside(db, "offset " + record.offset() + " of orders-" + record.partition(), value);
+      return;
+    }
+    String id = order.group(1);
+    String customer = order.group(2);
+    long price = Long.parseLong(order.group(3));
+    if (award(db, id, customer, price)) {
+      System.out.println("order " + id + " gives " + customer + " " + price + " points");
     } else {
-      System.out.printf("order %s is already counted%n", order.id());
+      System.out.println("order " + id + " is already counted");
     }
   }
 
@@ -130,15 +142,10 @@ public class Points {
     }
   }
 
-  // Reads "id,customer,price". To go on after a bad record, send it to a dead-letter topic.
-  static Order parse(ConsumerRecord<String, String> record) throws ParseException {
-    String[] fields = Objects.toString(record.value(), "").split(",", -1);
-    if (fields.length != 3 || !fields[2].matches("-?\\d{1,18}")) {
-      String place = "offset " + record.offset() + " of orders-" + record.partition();
-      String message = "The record at " + place + " is not an order such as 17,gold,40.";
-      throw new ParseException(message, 0);
-    }
-    return new Order(fields[0], fields[1], Long.parseLong(fields[2]));
+  // Saves a record that is no order. Trying it again would block its partition for ever.
+  static void setAside(Connection db, String place, String value) throws SQLException {
+    update(db, SET_ASIDE, place, value);
+    System.err.println(place + " is not an order, and is saved in the table \"rejected\"");
   }
 
   // Runs a statement, and returns how many rows it has changed.
@@ -151,16 +158,21 @@ public class Points {
     }
   }
 
-  static Properties consumerConfig() {
+  static Properties consumerConfig(String group) {
     var config = new Properties();
     config.put("bootstrap.servers", BROKERS);
-    config.put("group.id", "points");
+    config.put("group.id", group);
     config.put("enable.auto.commit", false);
     config.put("auto.offset.reset", "earliest"); // a new group starts at the oldest record
     config.put("isolation.level", "read_committed"); // skip the orders of aborted transactions
     config.put("key.deserializer", StringDeserializer.class);
     config.put("value.deserializer", StringDeserializer.class);
     return config;
+  }
+
+  static void service(Connection db) throws SQLException {
+    System.out.println("reading the topic; stop with Ctrl-C");
+    consume(db, "points", Long.MAX_VALUE);
   }
 
   static void demo(Connection db) throws Exception {
@@ -172,7 +184,7 @@ public class Points {
         shop.send(new ProducerRecord<>("orders", order)).get();
       }
     }
-    consume(db, EXAMPLES.size());
+    consume(db, "points-demo", EXAMPLES.size());
     try (var query = db.prepareStatement("SELECT customer, total FROM points ORDER BY customer");
         var rows = query.executeQuery()) {
       while (rows.next()) {
@@ -188,12 +200,12 @@ public class Points {
       }
       switch (String.join(" ", args)) {
         case "" -> demo(db);
-        case "service" -> consume(db, Long.MAX_VALUE);
+        case "service" -> service(db);
         default -> fail("usage: Points.java [service]");
       }
     } catch (ExecutionException | KafkaException failure) {
       fail(failure.getMessage() + "\nIs the broker running at " + BROKERS + "?");
-    } catch (SQLException | ParseException failure) {
+    } catch (SQLException failure) {
       fail(failure.getMessage());
     }
   }

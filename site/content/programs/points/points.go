@@ -20,6 +20,7 @@ import (
 	"math"
 	"os"
 	"os/signal"
+	"regexp"
 	"strconv"
 	"strings"
 	"syscall"
@@ -33,6 +34,9 @@ var brokers = cmp.Or(os.Getenv("BOOTSTRAP_SERVERS"), "127.0.0.1:9092")
 
 var examples = []string{"17,gold,40", "12,blue,30", "17,gold,40", "14,gold,50"}
 
+// orderPattern matches an id, a customer and a price.
+var orderPattern = regexp.MustCompile(`^([^,\s]+),([^,\s]+),([0-9]{1,9})$`)
+
 const database = "points.db" +
 	"?_pragma=busy_timeout(30000)" + // how long to wait for a lock
 	"&_pragma=synchronous(EXTRA)" // a commit survives a power cut
@@ -40,7 +44,8 @@ const database = "points.db" +
 // You may delete an id from "counted" only when its order can never arrive again.
 const schema = `
 	CREATE TABLE IF NOT EXISTS counted (order_id TEXT PRIMARY KEY);
-	CREATE TABLE IF NOT EXISTS points (customer TEXT PRIMARY KEY, total BIGINT NOT NULL);`
+	CREATE TABLE IF NOT EXISTS points (customer TEXT PRIMARY KEY, total BIGINT NOT NULL);
+	CREATE TABLE IF NOT EXISTS rejected (place TEXT NOT NULL, value TEXT NOT NULL);`
 
 // The insert is also the check. After a separate SELECT, another copy could count the order first.
 
@@ -60,10 +65,10 @@ type order struct {
 }
 
 // consume counts orders until it has read limit records. If one fails, it commits nothing more.
-func consume(ctx context.Context, db *sql.DB, limit int64) error {
+func consume(ctx context.Context, db *sql.DB, group string, limit int64) error {
 	consumer, err := kgo.NewClient(
 		kgo.SeedBrokers(strings.Split(brokers, ",")...),
-		kgo.ConsumerGroup("points"),
+		kgo.ConsumerGroup(group),
 		kgo.ConsumeTopics("orders"),
 		kgo.DisableAutoCommit(),
 		kgo.FetchIsolationLevel(kgo.ReadCommitted()), // skip the orders of aborted transactions
@@ -72,6 +77,10 @@ func consume(ctx context.Context, db *sql.DB, limit int64) error {
 		return err
 	}
 	defer consumer.Close()
+	err = consumer.Ping(ctx)
+	if err != nil {
+		return unreachable(err)
+	}
 	for handled := int64(0); handled < limit; {
 		fetches := consumer.PollRecords(ctx, 100)
 		if ctx.Err() != nil {
@@ -93,10 +102,12 @@ func consume(ctx context.Context, db *sql.DB, limit int64) error {
 }
 
 func handle(db *sql.DB, record *kgo.Record) error {
-	o, err := parse(record)
-	if err != nil {
-		return err
+	match := orderPattern.FindStringSubmatch(string(record.Value))
+	if match == nil {
+		return setAside(db, record)
 	}
+	price, _ := strconv.ParseInt(match[3], 10, 64) // it has only digits
+	o := order{match[1], match[2], price}
 	isNew, err := award(db, o)
 	if err != nil {
 		return err
@@ -143,18 +154,16 @@ func commit(ctx context.Context, consumer *kgo.Client) {
 	}
 }
 
-// parse reads "id,customer,price". To go on after a bad record, send it to a dead-letter topic.
-func parse(record *kgo.Record) (order, error) {
-	fields := strings.Split(string(record.Value), ",")
-	if len(fields) == 3 {
-		price, err := strconv.ParseInt(fields[2], 10, 64)
-		if err == nil {
-			return order{fields[0], fields[1], price}, nil
-		}
+// setAside saves a record that is no order. Trying it again would block its partition for ever.
+func setAside(db *sql.DB, record *kgo.Record) error {
+	place := fmt.Sprintf("offset %d of orders-%d", record.Offset, record.Partition)
+	value := strings.ToValidUTF8(string(record.Value), "\uFFFD")
+	_, err := db.Exec("INSERT INTO rejected VALUES (?, ?)", place, value)
+	if err != nil {
+		return err
 	}
-	return order{}, fmt.Errorf(
-		"the record at offset %d of orders-%d is not an order such as 17,gold,40",
-		record.Offset, record.Partition)
+	fmt.Fprintln(os.Stderr, place, `is not an order, and is saved in the table "rejected"`)
+	return nil
 }
 
 // update runs a statement, and returns how many rows it has changed.
@@ -166,12 +175,16 @@ func update(tx *sql.Tx, statement string, values ...any) (int64, error) {
 	return result.RowsAffected()
 }
 
+func unreachable(err error) error {
+	return fmt.Errorf("%w\nIs the broker running at %s?", err, brokers)
+}
+
 func demo(ctx context.Context, db *sql.DB) error {
 	err := sendExamples(ctx)
 	if err != nil {
-		return fmt.Errorf("%w\nIs the broker running at %s?", err, brokers)
+		return unreachable(err)
 	}
-	err = consume(ctx, db, int64(len(examples)))
+	err = consume(ctx, db, "points-demo", int64(len(examples)))
 	if err != nil {
 		return err
 	}
@@ -227,7 +240,8 @@ func run(command string) error {
 	case "":
 		return demo(ctx, db)
 	case "service":
-		return consume(ctx, db, math.MaxInt64)
+		fmt.Println("reading the topic; stop with Ctrl-C")
+		return consume(ctx, db, "points", math.MaxInt64)
 	}
 	return errors.New("usage: points [service]")
 }

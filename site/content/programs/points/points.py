@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import math
 import os
+import re
 import signal
 import sqlite3
 import sys
@@ -24,11 +25,13 @@ from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Produ
 
 BROKERS = os.environ.get("BOOTSTRAP_SERVERS", "127.0.0.1:9092")
 EXAMPLES = ["17,gold,40", "12,blue,30", "17,gold,40", "14,gold,50"]
+ORDER = re.compile(r"([^,\s]+),([^,\s]+),([0-9]{1,9})")  # id, customer and price
 
 # You may delete an id from "counted" only when its order can never arrive again.
 SCHEMA = """
     CREATE TABLE IF NOT EXISTS counted (order_id TEXT PRIMARY KEY);
     CREATE TABLE IF NOT EXISTS points (customer TEXT PRIMARY KEY, total BIGINT NOT NULL);
+    CREATE TABLE IF NOT EXISTS rejected (place TEXT NOT NULL, value TEXT NOT NULL);
 """
 
 # The insert is also the check. After a separate SELECT, another copy could count the order first.
@@ -38,6 +41,7 @@ SAVE_ID = """INSERT INTO counted VALUES (?)
 # lesson:end points
 ADD_POINTS = """INSERT INTO points VALUES (?, ?)
     ON CONFLICT (customer) DO UPDATE SET total = points.total + excluded.total"""
+SET_ASIDE = "INSERT INTO rejected VALUES (?, ?)"
 
 
 class Order(NamedTuple):
@@ -46,28 +50,35 @@ class Order(NamedTuple):
     price: int
 
 
-def consume(db: sqlite3.Connection, limit: float = math.inf) -> None:
+def consume(db: sqlite3.Connection, group: str, limit: float) -> None:
     """Count orders until it has read limit records. If one fails, it commits nothing more."""
     config = {
         "bootstrap.servers": BROKERS,
-        "group.id": "points",
+        "group.id": group,
         "enable.auto.commit": False,
         "auto.offset.reset": "earliest",  # a new group starts at the oldest record
         "isolation.level": "read_committed",  # skip the orders of aborted transactions
     }
     with Consumer(config) as consumer:
+        consumer.list_topics(timeout=15)  # fails if no broker is running
         consumer.subscribe(["orders"])
         handled = 0
         while handled < limit:
             records = poll(consumer)
             for record in records:
-                handle(db, parse(record))
+                handle(db, record)
             if records:
                 commit(consumer)
             handled += len(records)
 
 
-def handle(db: sqlite3.Connection, order: Order) -> None:
+def handle(db: sqlite3.Connection, record: Message) -> None:
+    value = (record.value() or b"").decode(errors="replace")
+    match = ORDER.fullmatch(value)
+    if not match:
+        set_aside(db, f"offset {record.offset()} of orders-{record.partition()}", value)
+        return
+    order = Order(match[1], match[2], int(match[3]))
     if award(db, order):
         print(f"order {order.id} gives {order.customer} {order.price} points", flush=True)
     else:
@@ -114,14 +125,11 @@ def poll(consumer: Consumer) -> list[Message]:
     return records
 
 
-def parse(record: Message) -> Order:
-    """Read "id,customer,price". To go on after a bad record, send it to a dead-letter topic."""
-    try:
-        order_id, customer, price = (record.value() or b"").decode().split(",")
-        return Order(order_id, customer, int(price))
-    except ValueError:
-        place = f"offset {record.offset()} of orders-{record.partition()}"
-        sys.exit(f"The record at {place} is not an order such as 17,gold,40.")
+def set_aside(db: sqlite3.Connection, place: str, value: str) -> None:
+    """Save a record that is no order. Trying it again would block its partition for ever."""
+    with db:
+        db.execute(SET_ASIDE, (place, value))
+    print(f'{place} is not an order, and is saved in the table "rejected"', file=sys.stderr)
 
 
 def open_database() -> sqlite3.Connection:
@@ -131,6 +139,11 @@ def open_database() -> sqlite3.Connection:
     return db
 
 
+def service(db: sqlite3.Connection) -> None:
+    print("reading the topic; stop with Ctrl-C", flush=True)
+    consume(db, "points", limit=math.inf)
+
+
 def demo(db: sqlite3.Connection) -> None:
     config = {"bootstrap.servers": BROKERS, "log_level": 2}  # hide the log of failed connections
     with Producer(config) as shop:
@@ -138,7 +151,7 @@ def demo(db: sqlite3.Connection) -> None:
         for order in EXAMPLES:
             shop.produce("orders", order, callback=check)
         shop.flush()
-    consume(db, limit=len(EXAMPLES))
+    consume(db, "points-demo", limit=len(EXAMPLES))
     for customer, total in db.execute("SELECT customer, total FROM points ORDER BY customer"):
         print(f"{customer} has {total} points")
 
@@ -152,7 +165,7 @@ def check(error: KafkaError | None, _record: Message) -> None:
 def main() -> None:
     # Treat SIGTERM like Ctrl-C, so that the consumer leaves its group at once.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    commands = {"": demo, "service": consume}
+    commands = {"": demo, "service": service}
     command = commands.get(" ".join(sys.argv[1:]))
     if command is None:
         sys.exit("usage: points.py [service]")
