@@ -51,8 +51,11 @@ function onceInView(element, callback) {
 function keepPlaceInDebrief(host, reveal) {
   const links = all("[slot=debrief] a:not([download])", host);
   for (const [debriefLink, link] of links.entries()) {
-    link.addEventListener("click",
-      () => history.replaceState({ ...history.state, debriefLink }, ""));
+    link.addEventListener("click", () => {
+      try {
+        history.replaceState({ ...history.state, debriefLink }, "");
+      } catch { /* some browsers forbid this for files */ }
+    });
   }
   const followed = links[history.state?.debriefLink];
   if (!followed) return;
@@ -90,7 +93,8 @@ export function enableWorkshop(host, { name, root: site, session, progress, down
 
   function followLink() {
     workshop.openLink();
-    const target = document.getElementById(location.hash.slice(1));
+    const id = location.hash.replace(/^.*#/, ""); // in the single file, the page comes before it
+    const target = document.getElementById(id);
     if (target?.closest("[slot=debrief]")) workshop.revealInDebrief(target);
   }
 

@@ -49,6 +49,12 @@ diskTest("the zip and the single file judge a level @smoke @firefox", async ({ p
   quiet(heard);
 });
 
+diskTest("in the single file, a link leads to a debrief's program", async ({ page, disk }) => {
+  await page.goto(disk.singleURL("#/en/client-calls.html"));
+  await page.getByRole("link", { name: "An idempotent consumer" }).click();
+  await expect(page.getByText("In your code")).toBeInViewport();
+});
+
 test("the manual's iframe has no header, fits its level and posts each result @smoke",
   async ({ page, site }) => {
     const manual = readFileSync(new URL("../../docs/workshop.md", import.meta.url), "utf8");
