@@ -4,8 +4,10 @@ import { render } from "../ui/dom.js";
 import { Guide, guides } from "../ui/guide/guide.js";
 import { sliderItem } from "../ui/guide/slider-item.js";
 import { stepItems } from "../ui/guide/step-list.js";
+import { whatIfsOf } from "../ui/guide/what-ifs.js";
 import { markupOf } from "../ui/source/markup.js";
 import { all, find } from "./dom.js";
+import { gunzip } from "./gunzip.js";
 
 /** @import { KlogPlaygroundElement } from "../embed/element.mjs" */
 /** @import { StepWords } from "../ui/guide/guide.js" */
@@ -55,6 +57,10 @@ export function enableGuide(list, { t, progress }) {
     save: (id, choice) => progress.keepAnswer(`guess#${id}`, choice),
     isUnsaved: (id) => progress.isUnsaved(`guess#${id}`),
   }, update, slider && { words: sliderWordsOf(slider) });
+  if (host.dataset.whatIfs) {
+    const packed = Uint8Array.from(atob(host.dataset.whatIfs), (byte) => byte.charCodeAt(0));
+    guide.addWhatIfs(gunzip(packed).then((transcripts) => whatIfsOf(guide, transcripts)));
+  }
   let downloaded = "";
 
   function update() {

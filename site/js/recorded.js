@@ -1,6 +1,7 @@
 // The runs that the build has recorded of each guide, which play until the engine has loaded.
 
 import { fetchFile } from "../runtime/fetch-file.js";
+import { gunzip } from "./gunzip.js";
 import { serviceWorkers } from "./service.js";
 
 /** @import { RecordedRun } from "../ui/types.js" */
@@ -28,7 +29,6 @@ const isSaved = () => Boolean(serviceWorkers()?.controller);
  */
 async function read(path) {
   const bytes = await fetchFile(new URL(path, document.baseURI).href);
-  const stream = new Blob([bytes]).stream();
   const isGzip = bytes[0] === 0x1f; // unless the host's Content-Encoding has had it unpacked
-  return new Response(isGzip ? stream.pipeThrough(new DecompressionStream("gzip")) : stream).json();
+  return JSON.parse(isGzip ? await gunzip(bytes) : new TextDecoder().decode(bytes));
 }

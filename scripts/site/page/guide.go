@@ -47,7 +47,7 @@ func (l *layout) guide(n *markdown.Directive) {
 	l.add(n, block{kind: player, html: l.execute("guide", fields{"ID": id, "Anchor": anchor,
 		"Guide": g, "Preset": cmp.Or(g.Preset, g.Scenario), "Script": g.Tracks[0].Script,
 		"JSON": string(data), "Layout": l.playerLayout(), "Text": text, "Still": still,
-		"Runs": l.record(n.Arg, g), "Mark": l.markText(g.Scenario)}),
+		"Runs": l.record(n.Arg, g), "Mark": l.markText(g.Scenario), "WhatIfs": l.whatIfs(n.Arg)}),
 		steps: l.execute("guide-steps", fields{"ID": id, "Steps": steps, "Slider": slider})})
 }
 

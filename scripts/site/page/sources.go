@@ -23,7 +23,7 @@ type Sources struct {
 	presets   map[string]preset.Preset
 	scenarios map[string]string
 	guides    map[string]*guide.Guide
-	incidents []*playedIncident                 // in the order of their list
+	incidents []*playedIncident                 // sorted by name
 	levels    map[string][]*level.Level         // by language, in the order of the workshop
 	marks     map[string]Mark                   // of the scenarios that Kafka has confirmed
 	demosIn   map[string]map[string]*goldenDemo // by language and demo name
@@ -63,8 +63,8 @@ func Load(repo fs.FS) (*Sources, error) {
 }
 
 // Check plays what no page depends on: the scenarios, the solutions of the exercises and the
-// levels, each value of each slider and each choice of each incident. That takes longer than Load.
-// Errors are as for Load.
+// levels, each what-if, each value of each slider and each choice of each incident. That takes
+// longer than Load. Errors are as for Load.
 func (s *Sources) Check() error {
 	var errs source.Errors
 	preset.Check(s.presets, s.scenarios, &errs)
@@ -72,6 +72,7 @@ func (s *Sources) Check() error {
 		in.Check(errs)
 	})
 	source.InParallel(s.levels["en"], &errs, (*level.Level).CheckSolution)
+	s.checkWhatIfs(&errs)
 	return errors.Join(errs.Err(), s.CheckSliders())
 }
 

@@ -72,7 +72,8 @@ test("a switch takes the golden output's badge away", async ({ page, site }) => 
   const step = guide.locator("li").filter({ has: page.getByRole("switch") }).first();
   await step.getByRole("switch").click();
   if (await step.locator(".guess-skip").isVisible()) await step.locator(".guess-skip").click();
-  await expect(player.locator(".transcript")).toContainText(text("en", "play.beyond"));
+  await expect(player.locator(".transcript")).toContainText("--idempotent");
+  await expect(player.locator("[part=status]")).toHaveText(pattern("en", "play.same"));
   await expect(button("Confirmed on Kafka")).toHaveCount(0);
 });
 

@@ -53,8 +53,8 @@ async function places(list) {
 }
 
 /**
- * Presses every step of every guide in order, without waiting for the animation. The first
- * reproduces the golden output, none fails, and no control of the player moves.
+ * Presses every step of every guide in order, without waiting for the animation. Each
+ * reproduces its golden output, none fails, and no control of the player moves.
  * @param {Page} page
  */
 export async function useGuides(page, lang) {
@@ -74,7 +74,7 @@ export async function useGuides(page, lang) {
       expect.soft(after, `${id}, step ${i + 1}`).toEqual(before);
       before = after;
       expect(await element.evaluate(({ result }) => result?.errors), id).toEqual([]);
-      if (i === 0 && await element.getAttribute("data-scenario")) {
+      if (await element.getAttribute("data-scenario")) {
         await expect(status).toHaveText(pattern(lang, "play.same"));
       }
     }

@@ -156,9 +156,10 @@ test("a step keeps its key sentence, and knows when a switch has changed its sto
   const { guide, state } = guessing();
   guide.choose(1, 1);
   guide.press(0);
-  assert.deepEqual(state().outcome, { sentence: "resend", isSwitched: false });
+  assert.deepEqual(state().outcome, { sentence: "resend" });
+  assert.equal(state().isSwitched, false);
   guide.press(2);
-  assert.equal(state().outcome.isSwitched, true);
+  assert.equal(state().isSwitched, true);
 });
 
 test("a lesson keeps a step's note and drawing, until the next question is posed", () => {

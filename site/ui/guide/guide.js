@@ -15,6 +15,7 @@ import { Slider } from "./slider.js";
 /** @import { Call, Context } from "../types.js" */
 /** @import { Plan, PlanStep } from "./plan.js" */
 /** @import { SliderWords } from "./slider.js" */
+/** @import { WhatIf } from "./what-ifs.js" */
 
 /** @typedef {{ context: Context, session: ScriptSession, player: Player }} Target */
 /** @typedef {"done" | "loading" | "now" | "next" | "later"} Status */
@@ -23,10 +24,7 @@ import { Slider } from "./slider.js";
  * @typedef {Record<"label" | "intro" | "question" | "note", Content>
  *   & { choices: Content[] }} StepWords
  */
-/**
- * What a step came to when it last played. After a later switch its note may not hold.
- * @typedef {{ sentence: string, isSwitched: boolean }} Outcome
- */
+/** @typedef {{ sentence: string }} Outcome what a step came to when it last played */
 /**
  * @typedef {object} StepState
  * @property {PlanStep} step
@@ -34,6 +32,7 @@ import { Slider } from "./slider.js";
  * @property {string[]} labels of its choices
  * @property {Status} status
  * @property {boolean} isOn of a switch
+ * @property {boolean} isSwitched a later switch is flipped, so its note may not hold
  * @property {boolean} isAsking its question shows
  * @property {boolean} wasAsked the reader has seen its question on this visit
  * @property {boolean} wasFinished it has been done on this visit, wherever the playhead is now
@@ -48,7 +47,7 @@ import { Slider } from "./slider.js";
 /** The choice of a reader who would rather not guess. The next visit asks again. */
 export const SKIPPED = -1;
 /** @type {Outcome} of a step that has not played on this stage */
-const UNSEEN = { sentence: "", isSwitched: false };
+const UNSEEN = { sentence: "" };
 
 /** @param {Content} content */
 export const plain = (content) => content.map(textOf).join("").trim();
@@ -66,6 +65,9 @@ export class Guide {
   #stepsFinished = 0;
   /** @type {Set<number>} */
   #finished = new Set();
+  /** @type {Map<string | undefined, WhatIf>} by script; only the course has any */
+  whatIfs = new Map();
+  #whatIfsAdded = Promise.resolve();
 
   /**
    * @param {Plan} plan
@@ -157,6 +159,11 @@ export class Guide {
     this.#target = target;
   }
 
+  /** @param {Promise<Map<string, WhatIf>>} whatIfs */
+  addWhatIfs(whatIfs) {
+    this.#whatIfsAdded = whatIfs.then((byScript) => { this.whatIfs = byScript; });
+  }
+
   /**
    * Fetches what else is needed before a run is shown. The slider's ends start during the last
    * step, so that the first drag takes one run and not three.
@@ -164,6 +171,7 @@ export class Guide {
    */
   async prepare({ script }) {
     const { slider } = this;
+    await this.#whatIfsAdded;
     if (slider?.stopOf(script)) await slider.loadEnds();
     else if (slider && this.begun === this.plan.steps.length) void slider.loadEnds();
   }
@@ -243,6 +251,7 @@ export class Guide {
       return { step, words, status, choice, outcome, wasAsked: this.asked.has(i),
         wasFinished: this.#finished.has(i), labels: words.choices.map(plain),
         isOn: Boolean(step.wasOn) !== isFlipped(this.plan, i, track),
+        isSwitched: isSwitched(this.plan, i, track),
         isAsking: Boolean(step.guess) && !outcome && (isDue || choice !== null) };
     });
   }
@@ -375,7 +384,6 @@ export class Guide {
     const { from, to, key } = rangeOf(this.plan, index, track);
     const events = shown.story?.steps.slice(from, to).flat() ?? [];
     const headline = key === HEADLINE && shown.story && headlineAfter(shown.story, to);
-    return { sentence: headline || ((keyEventOf(events, key) ?? keyEventOf(events))?.text ?? ""),
-      isSwitched: isSwitched(this.plan, index, track) };
+    return { sentence: headline || ((keyEventOf(events, key) ?? keyEventOf(events))?.text ?? "") };
   }
 }

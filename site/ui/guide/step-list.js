@@ -34,6 +34,8 @@ export function stepItems(t, guide, progress) {
   const states = itemsOf(guide);
   const { latest } = guide;
   const unanswered = states.findIndex(({ step, outcome }) => step.guess && !outcome);
+  const hasFormerNotes = states.some(({ isSwitched, words }) => isSwitched && words.note.length);
+  const lastSwitched = hasFormerNotes ? states.findLastIndex(({ isSwitched }) => isSwitched) : -1;
   // The course's list is drawn before its playground is there.
   const isLesson = guide.target?.player.layout.hasCaptions ?? true;
   return states.map((state, index) => {
@@ -45,8 +47,21 @@ export function stepItems(t, guide, progress) {
     stepButton(t, guide, index, state, progress),
     intro.length > 0 && noteView(isLesson ? wasFinished : !awaitsAnswer, intro),
     guess && guessView(t, guide, index, state),
-    outcomeView(t, guide, index, state, isLesson));
+    outcomeView(t, guide, index, state, isLesson),
+    index === lastSwitched && h("p", { class: "guide-before" }, t("guide.before")));
   });
+}
+
+/**
+ * Reports whether a lesson of the course has a step's words under its picture. Above a slider they
+ * stay in the list too, or else the first drag would unfold them, and move the slider.
+ * @type {(guide: Guide, index: number, words: string) => boolean}
+ */
+function isUnderPicture({ target, latest, slider, plan, isAuthors }, index, words) {
+  if (!target?.player.layout.hasCaptions || isAuthors || index !== latest) return false;
+  if (slider && index === plan.steps.length - 1) return false;
+  const { caption, told } = target.player.playhead;
+  return (caption ?? told?.event)?.text.endsWith(words) ?? false;
 }
 
 /**
@@ -57,18 +72,19 @@ export function stepItems(t, guide, progress) {
 function outcomeView(t, guide, index, state, isLesson) {
   const { step: { guess }, outcome, wasAsked, wasFinished } = state;
   const { intro, question, note } = state.words;
+  const marks = { "data-switched": state.isSwitched && note.length > 0,
+    "data-under-picture": isUnderPicture(guide, index, plain(note) || (outcome?.sentence ?? "")) };
   if (!guess && note.length === 0) {
     const isToldByIntro = isLesson && intro.length > 0;
-    return !isToldByIntro && outcome?.sentence
-      && h("p", { class: "guide-note guide-sentence", ...state.writing?.ours }, outcome.sentence);
+    return !isToldByIntro && outcome?.sentence && h("div", marks,
+      h("p", { class: "guide-note guide-sentence", ...state.writing?.ours }, outcome.sentence));
   }
   const isShown = Boolean(outcome) && (wasFinished || !isLesson);
-  return h("div", { "aria-live": isLesson ? null : "polite" }, noteView(isShown,
+  return h("div", { "aria-live": isLesson ? null : "polite", ...marks }, noteView(isShown,
     guess && !wasAsked && recapView(t, guide, index, state),
     guess && wasAsked && isLesson
       && h("div", { class: "guess-recap", ...state.writing?.question }, plain(question)),
-    guess && verdict(t, state, guess.right),
-    outcome?.isSwitched && h("i", { class: "guide-before" }, t("guide.before"), " "), note));
+    guess && verdict(t, state, guess.right), note));
 }
 
 /** @type {(isShown: boolean, ...words: Child[]) => Child} */

@@ -340,11 +340,11 @@ export class Panels {
 
   /** What the last run came to, or why it was not compared with the expected output. */
   get #status() {
-    const { t, context, session, source, guide, exercise } = this.parts;
-    // In a guide's what-if, the reader has changed nothing.
-    const isWhatIf = context.controller.state === "own" && source.expected && session.isGuided;
-    if (!isWhatIf) return exercise.status;
-    return t(guide?.slider?.isActive ? "lesson.own-run" : "play.beyond");
+    const { t, context, source, guide, exercise } = this.parts;
+    // An author's slider has no expected output, although the reader has not changed the script.
+    const isUncompared = context.controller.state === "own" && source.expected
+      && guide?.slider?.isActive;
+    return isUncompared ? t("lesson.own-run") : exercise.status;
   }
 
   /** Says why there is no picture yet: the engine is loading, or waits to be asked for. */

@@ -227,8 +227,11 @@ export class Playground {
       onStart: () => this.#showRecorded(),
       onPress: () => this.#check.close(),
       prepare: async (answer, call) => this.#guide?.prepare(answer, call),
-      judge: (answer, isSwitch) => verdictOf(this.#player.t, this.#source, answer, { isSwitch,
-        isGuided: this.#session.isGuided, isSolution: this.#exercise.isPlayingSolution }),
+      judge: (answer, isSwitch) => {
+        const golden = this.#guide?.whatIfs.get(answer.script) ?? this.#source;
+        return verdictOf(this.#player.t, golden, answer, { isSwitch,
+          isGuided: this.#session.isGuided, isSolution: this.#exercise.isPlayingSolution });
+      },
     };
   }
 

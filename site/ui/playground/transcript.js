@@ -63,41 +63,50 @@ export class Transcript {
     /** the reader has pressed the badge of Kafka's confirmation */
     this.explainsMark = false;
     this.printedPanel = new Disclosure(parts.context.update);
-    /** @type {{ text: string, count: number, steps: { text: string, lines: Child }[] } | null} */
+    /** @type {ReturnType<Transcript["parse"]> | null} */
     this.parsed = null;
   }
 
-  /** @param {Uint8Array} expected */
+  /** The what-if that is in the player. Any other script is shown against the author's. */
+  get #whatIf() {
+    const { guide, session } = this.#parts;
+    return guide?.whatIfs.get(session.shown?.script);
+  }
+
+  /** @param {Uint8Array | null} expected */
   parse(expected) {
-    const text = new TextDecoder().decode(expected);
+    const text = new TextDecoder().decode(expected ?? undefined);
     const count = text.match(/^./gm)?.length ?? 0;
     const steps = count > MAX_MARKED_LINES ? [] : text.split(/\n(?=> )/);
-    return { text, count,
+    return { expected, text, count,
       steps: steps.map((each) => ({ text: each, lines: linesView(this.#parts.t, each) })) };
   }
 
   /** Runs the script that has an expected transcript. In a guide that is never the reader's. */
   run() {
     const { source, session, guide } = this.#parts;
-    const range = { from: guide?.opening ?? 0, isFast: true };
-    if (guide && session.isChanged) session.showGuided(source.script, range);
+    const { script, story } = this.#whatIf
+      ?? { script: source.script, story: { from: guide?.opening ?? 0 } };
+    const range = { ...story, isFast: true };
+    if (guide && session.script !== script) session.showGuided(script, range);
     else void session.replay(range);
   }
 
   /** @param {Child} verdict */
   expectedView(verdict) {
     const { t, context, source, session, player, guide } = this.#parts;
-    const { expected } = source;
+    const { expected, script } = this.#whatIf ?? source;
     const difference = session.verdict?.difference;
     const hasLeft = guide && !session.isGuided && session.isChanged;
-    const { text, count, steps } = this.parsed ??= this.parse(expected ?? new Uint8Array());
+    if (this.parsed?.expected !== expected) this.parsed = this.parse(expected);
+    const { text, count, steps } = this.parsed;
     const departure = difference ? -1
       : player.recording?.steps.findIndex((step, i) => steps[i]?.text !== step.text) ?? -1;
     const { isSimplified } = chooseLayout(context.host); // also without a stage
     // Beside a lesson's steps, only what has been played shows, whichever script that is.
     const isCut = guide && isSimplified && !this.isWhole;
     const isOther = isCut && departure >= 0 && departure < steps.length;
-    const example = exampleOf(source.script);
+    const example = exampleOf(script);
     const title = isSimplified ? t("lesson.golden")
       : example ? t("play.transcript-of", { title: t(`example.${example.replace(/^shop-/, "")}`) })
         : t("play.expected");

@@ -10,13 +10,13 @@ import { differenceText } from "../difference.js";
 
 /**
  * @param {Translate} t
- * @param {Source} source
+ * @param {Pick<Source, "script" | "expected">} golden a script, and what it must print
  * @param {PlaygroundAnswer} answer
  * @param {Record<"isGuided" | "isSolution" | "isSwitch", boolean>} origin of the script
  * @returns {Verdict}
  */
-export function verdictOf(t, source, answer, { isGuided, isSolution, isSwitch }) {
-  const { expected, script: original } = source;
+export function verdictOf(t, golden, answer, { isGuided, isSolution, isSwitch }) {
+  const { expected, script: original } = golden;
   const { script, errors: [error], bytes, steps, goal } = answer;
   const isComparable = expected !== null && script === original;
   const difference = isComparable ? compare(expected, bytes) : null;
