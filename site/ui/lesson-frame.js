@@ -92,10 +92,12 @@ export class LessonFrame {
         "title": t("lesson.menu"), "aria-expanded": this.isMenuOpen }),
     ];
     const content = panel && panels[panel];
+    const isUnstarted = this.#awaitsFirstPress(player, options);
     return {
-      state: this.#awaitsFirstPress(player, options) ? "lesson unstarted" : "lesson",
+      state: isUnstarted ? "lesson unstarted" : "lesson",
       scene: player.box(stage.view(), sentence.view()),
       transport: h("div", { class: "lesson-transport" },
+        h("p", { class: "lesson-prompt", hidden: !isUnstarted }, options.prompt),
         player.box(player.transport.view(buttons), kafkaNotes.view()),
         this.isMenuOpen && this.menuView(panels),
         content && h("div", { class: `lesson-panel of-${panel}`, key: panel },

@@ -98,6 +98,7 @@ export function captionsOf(t, guide) {
 export function promptOf(t, { plan, words, target }) {
   const first = plan.tracks.find(({ script }) => script === target?.session.shown?.script)?.first;
   const index = first ?? 0;
+  if (target?.player.layout.defersControls) return t("lesson.press-number", { number: index + 1 });
   return t("lesson.press-step", { number: index + 1, label: plain(words[index]?.label ?? []) });
 }
 
