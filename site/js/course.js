@@ -10,6 +10,7 @@ import { Progress } from "../ui/saved/progress.js";
 import { views } from "../ui/views.js";
 import { loadCourseScript } from "./course-script.js";
 import { loadCluster, loadViewsOf } from "./course-views.js";
+import { enableDemoStrip } from "./demo-strip.js";
 import { all, find } from "./dom.js";
 import { enableFolds } from "./folds.js";
 import { toggleFullScreen } from "./full-screen.js";
@@ -108,6 +109,7 @@ export function startPage({ tools = [], single } = {}) {
   /** @type {Part[]} */
   const parts = [
     ["ol.guide", enableGuide],
+    [".demo-strip", enableDemoStrip],
     ["section.quiz", enableQuiz],
     ["section.predict", enablePrediction],
     ["section.program", rememberProgramTab],

@@ -1,7 +1,7 @@
 // Shows the reader's progress in the list of incidents.
 
 import { all, find } from "./dom.js";
-import { nextLesson } from "./route.js";
+import { nextPage } from "./route.js";
 
 /** @import { Translate } from "../ui/types.js" */
 
@@ -14,7 +14,7 @@ export function markIncidents(t, solved) {
   const cards = all("a[data-incident]");
   if (cards.length === 0) return;
   const names = cards.map((card) => card.dataset.incident ?? "");
-  const next = nextLesson(names, solved);
+  const next = nextPage(names, solved);
   for (const card of cards) {
     const name = card.dataset.incident ?? "";
     card.classList.toggle("is-solved", solved.includes(name));

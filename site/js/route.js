@@ -1,4 +1,5 @@
-// Shows the reader's progress along the route: on the front page, in the menu and above a lesson.
+// Shows the reader's progress along the route: on the front page, in the menu, above a lesson and
+// at the end of a part.
 
 import { h, render } from "../ui/dom.js";
 import { all, find } from "./dom.js";
@@ -6,18 +7,23 @@ import { all, find } from "./dom.js";
 /** @import { Translate } from "../ui/types.js" */
 
 /**
- * Returns the lesson to continue with: the first unsolved one after the one solved last, so that
+ * A lesson, a level or an incident on the front page's route.
+ * @typedef {{ name: string, title: string, kind: string, card: HTMLElement }} Stop
+ */
+
+/**
+ * Returns the page to continue with: the first unsolved one after the one solved last, so that
  * a reader who starts in the middle is not sent back. It is undefined when all are solved.
- * @param {string[]} lessons in route order
+ * @param {string[]} pages in route order
  * @param {string[]} solved oldest first
  */
-export function nextLesson(lessons, solved) {
-  const after = lessons.indexOf(solved.filter((name) => lessons.includes(name)).at(-1) ?? "") + 1;
-  return [...lessons.slice(after), ...lessons].find((name) => !solved.includes(name));
+export function nextPage(pages, solved) {
+  const after = pages.indexOf(solved.filter((name) => pages.includes(name)).at(-1) ?? "") + 1;
+  return [...pages.slice(after), ...pages].find((name) => !solved.includes(name));
 }
 
 /**
- * Returns the function that draws the marks for a list of solved lessons.
+ * Returns the function that draws the marks for a list of solved pages.
  * @param {Translate} t
  */
 export function enableRoute(t) {
@@ -26,9 +32,7 @@ export function enableRoute(t) {
     mark.className = "lesson-mark";
     return { link, mark, name: link.dataset.lesson ?? "" };
   });
-  const cards = links.filter(({ link }) => link.closest(".route"));
-  const [count] = all(".route-count");
-  const [flag] = all(".route-flag");
+  const drawMap = document.querySelector("nav.route") && enableMap(t);
 
   return (/** @type {string[]} */ solved) => {
     for (const { link, mark, name } of links) {
@@ -39,22 +43,78 @@ export function enableRoute(t) {
     for (const pip of all("[data-pip]")) {
       pip.classList.toggle("is-solved", solved.includes(pip.dataset.pip ?? ""));
     }
-    if (!count || !flag) return;
-    const lessons = cards.map(({ name }) => name);
-    const done = lessons.filter((name) => solved.includes(name)).length;
-    count.textContent = t("route.done", { done, all: lessons.length });
-    flag.textContent = t(done === 0 ? "route.start" : "route.continue");
-    flag.remove();
-    const next = nextLesson(lessons, solved);
-    for (const { link, name } of cards) {
-      link.removeAttribute("aria-current");
-      if (name !== next) continue;
-      link.setAttribute("aria-current", "step");
-      link.append(flag);
-      const start = find(document, "a.start");
-      start.setAttribute("href", link.getAttribute("href"));
-      render(start, [h("b", null, t(done === 0 ? "route.begin" : "route.resume")), " ",
-        h("span", null, find(link, ".route-title").textContent)]);
+    for (const part of all(".route-part, .part-end")) {
+      const lessons = all("a[data-lesson], a[data-pip]", part);
+      part.classList.toggle("is-finished", lessons.every((link) => link.matches(".is-solved")));
     }
+    drawMap?.(solved);
   };
+}
+
+/**
+ * @param {HTMLElement} card
+ * @returns {Stop[]}
+ */
+function stopsOf(card) {
+  const { lesson, kind = "lessons" } = card.dataset;
+  if (lesson) {
+    return [{ name: lesson, title: find(card, ".route-title").textContent ?? "", kind, card }];
+  }
+  return all("[data-pip]", card)
+    .map(({ dataset: { pip = "", title = "" } }) => ({ name: pip, title, kind, card }));
+}
+
+/**
+ * Returns the function that draws the front page's count, its flag and its Start button.
+ * @param {Translate} t
+ */
+function enableMap(t) {
+  const cards = all("nav.route a");
+  const stops = cards.flatMap(stopsOf);
+  const count = find(document, ".route-count");
+  const total = count.textContent;
+  const flag = find(document, ".route-flag");
+  const start = find(document, "a.start");
+
+  return (/** @type {string[]} */ solved) => {
+    const done = stops.filter(({ name }) => solved.includes(name));
+    count.textContent = done.length === 0 ? total : doneText(t, done);
+    for (const card of cards) {
+      card.removeAttribute("aria-current");
+      if (card.matches(".route-practice")) drawPractice(t, card, solved);
+    }
+    flag.remove();
+    const name = nextPage(stops.map((stop) => stop.name), solved);
+    const next = stops.find((stop) => stop.name === name);
+    if (!next) return;
+    for (const link of [next.card, start]) link.setAttribute("href", `${next.name}.html`);
+    next.card.setAttribute("aria-current", "step");
+    flag.textContent = t(done.length === 0 ? "route.start" : "route.continue");
+    if (next.kind === "lessons") next.card.append(flag); // the other cards end in their dots
+    render(start, [h("b", null, t(done.length === 0 ? "route.begin" : "route.resume")), " ",
+      h("span", null, next.title)]);
+  };
+}
+
+/** @type {(t: Translate, done: Stop[]) => string} */
+function doneText(t, done) {
+  const amounts = ["lessons", "levels", "incidents"].map((kind) => {
+    const count = done.filter((stop) => stop.kind === kind).length;
+    return [kind, t(count === 1 ? `route.${kind}.one` : `route.${kind}`, { count })];
+  });
+  return t("route.done", Object.fromEntries(amounts));
+}
+
+/**
+ * Points the card of a part's levels or incidents to the first that is open.
+ * @type {(t: Translate, card: HTMLElement, solved: string[]) => void}
+ */
+function drawPractice(t, card, solved) {
+  const names = stopsOf(card).map(({ name }) => name);
+  const open = names.filter((name) => !solved.includes(name));
+  card.setAttribute("href", `${open[0] ?? names[0]}.html`);
+  const dots = find(card, ".dots");
+  dots.setAttribute("role", "img");
+  dots.setAttribute("aria-label",
+    t("route.dots", { done: names.length - open.length, all: names.length }));
 }

@@ -13,7 +13,6 @@ import (
 func smallRepo(old, new string) fstest.MapFS {
 	repo := fstest.MapFS{}
 	for name, text := range map[string]string{
-		"order.json": `["late"]`,
 		"changes.json": `{"speed": {"about": "How fast it cooks.",
 			"cost": {"en": "Money.", "th": "เงิน"}, "choices": [
 			{"name": "1", "set": ["@cook --rate 1/s"]}, {"name": "5", "set": ["@cook --rate 5/s"]}]}}`,

@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"path"
 	"slices"
+	"strings"
 
 	"kaenlog/scripts/site/source"
 )
@@ -14,10 +16,7 @@ import (
 // Dir is the incidents' folder, from the repository root.
 const Dir = "site/content/incidents"
 
-const (
-	orderFile   = Dir + "/order.json"
-	changesFile = Dir + "/changes.json"
-)
+const changesFile = Dir + "/changes.json"
 
 // offer is an incident's use of an entry of changes.json. Incidents share those entries, so that
 // a change does not reveal by its wording whether it matters.
@@ -28,17 +27,17 @@ type offer struct {
 	Run     map[string]Lines // by choice, for lines that depend on the script
 }
 
-// Load returns the incidents in the course's order. It plays none of them: see Incident.Check.
+// Load returns the incidents, sorted by name. It plays none of them: see Incident.Check.
 func Load(repo fs.FS, errs *source.Errors) (incidents []*Incident) {
-	if _, err := fs.Stat(repo, orderFile); err != nil {
+	scripts, _ := fs.Glob(repo, Dir+"/*.klog") // fails only for a malformed pattern
+	if len(scripts) == 0 {
 		return nil
 	}
-	var names []string
 	var catalog map[string]Change
-	decode(repo, orderFile, &names, errs)
 	decode(repo, changesFile, &catalog, errs)
-	for _, name := range names {
-		source.CheckID(source.Start(orderFile), name, errs)
+	for _, script := range scripts {
+		name := strings.TrimSuffix(path.Base(script), ".klog")
+		source.CheckID(source.Start(script), name, errs)
 		incidents = append(incidents, load(repo, name, catalog, errs))
 	}
 	return incidents

@@ -25,6 +25,7 @@ type document struct {
 	jsonLine int // if src is a string of a JSON file, its line there
 
 	golden    mention               // the golden file that the page must show in full, if any
+	chapter   string                // the number by which its demo's output calls it, if any
 	sections  []*section            // one for each h2
 	outline   []mention             // headings, tables and directives, which translations must share
 	ids       map[string]source.Pos // link targets
@@ -80,12 +81,12 @@ func (e *edition) parseDocument(file, name string) *document {
 
 func (d *document) readFrontMatter(lines []string) {
 	known := map[string]*string{"title": &d.Title, "description": &d.Description,
-		"golden": &d.golden.text}
+		"golden": &d.golden.text, "chapter": &d.chapter}
 	for i, line := range lines {
 		pos := source.Pos{File: d.file, Line: i + 2}
 		key, value, _ := strings.Cut(line, ":")
 		if known[key] == nil {
-			d.errs.Add(pos, "unknown front matter %q: use title, description and golden", line)
+			d.errs.Add(pos, "unknown front matter %q: use title, description, golden and chapter", line)
 			continue
 		}
 		*known[key] = strings.TrimSpace(value)

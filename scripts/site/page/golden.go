@@ -131,6 +131,7 @@ func (l *layout) goldenOutput(n *markdown.Directive) block {
 			"IsRepeat": false})}
 	if !hasSection {
 		b.footnote = l.execute("native", g.command(l.Lang))
+		l.offerDemo(g)
 	}
 	return b
 }
@@ -146,9 +147,17 @@ func (l *layout) wholeDemo(n *markdown.Directive) block {
 	if g == nil {
 		return block{}
 	}
+	l.offerDemo(g)
 	return block{kind: player, footnote: l.execute("native", g.command(l.Lang)),
 		html: l.execute("demo", fields{"Demo": g.Name, "Only": "", "Sections": g.run.Sections,
 			"IsRepeat": true})}
+}
+
+// offerDemo puts a line under a lesson's title that runs the whole demo of the current section.
+func (l *layout) offerDemo(g *goldenDemo) {
+	if l.IsLesson() && l.section != nil {
+		l.strip = l.execute("demo-strip", fields{"Demo": g.Name, "Section": l.section.ID})
+	}
 }
 
 // checkGoldenIsComplete checks that a page with "golden:" front matter shows every section.

@@ -29,6 +29,11 @@ func (c *course) incidentPages() (names []string) {
 // IsIncident reports whether this is the page of an incident.
 func (d *document) IsIncident() bool { return slices.Contains(d.incidentPages(), d.Name) }
 
+// incidentOf returns the incident that a page shows.
+func (c *course) incidentOf(page string) *playedIncident {
+	return c.incidents[slices.Index(c.incidentPages(), page)]
+}
+
 // incidentProse is the Markdown of an incident's page.
 type incidentProse struct {
 	heading, directive            ast.Node
@@ -62,17 +67,17 @@ func (d *document) incidentProse() *incidentProse {
 // incidentView is the data of the templates "incident" and "incident-plain".
 type incidentView struct {
 	*playedIncident
-	Lang          string
-	Number, Count int
-	MaxChanges    int
-	Run           *incidentReplay
-	RunsURL       string // "" where the engine needs no download
-	Confirmation  string // what Kafka has confirmed, or ""
+	Lang         string
+	Place        string // on the route
+	MaxChanges   int
+	Run          *incidentReplay
+	RunsURL      string // "" where the engine needs no download
+	Confirmation string // what Kafka has confirmed, or ""
 
 	Heading, AlertText, Cause, Evidence template.HTML
 	Hints                               []hint
 	LessonURL, LessonTitle              string
-	NextPage                            string // "" for the last incident
+	Onward                              routeLink
 }
 
 // layOutIncident lays out an incident's page. The element arranges all of it, even the h1.
@@ -101,15 +106,13 @@ func (d *document) layOutIncident() {
 }
 
 func (l *layout) incidentView(prose *incidentProse) incidentView {
-	pages := l.incidentPages()
-	index := slices.Index(pages, l.Name)
-	in := l.incidents[index]
+	in := l.incidentOf(l.Name)
 	lessonPage, _, _ := strings.Cut(in.Lesson, "#")
 	view := incidentView{
 		playedIncident: in,
 		Lang:           l.Lang,
-		Number:         index + 1,
-		Count:          len(pages),
+		Place:          l.RoutePlace(),
+		Onward:         l.onwardLink(),
 		MaxChanges:     incident.MaxChanges,
 		Run:            in.replays[l.Lang],
 		Confirmation:   l.incidentMarkText(in),
@@ -121,25 +124,31 @@ func (l *layout) incidentView(prose *incidentProse) incidentView {
 		LessonURL:      l.href(mention{in.pos(), in.Lesson}),
 		LessonTitle:    l.titleOf(lessonPage),
 	}
-	if index+1 < len(pages) {
-		view.NextPage = pages[index+1]
-	}
 	if l.assets.RunsDir != "" {
 		view.RunsURL = l.addRuns(l.Name, view.Run.runs)
 	}
 	return view
 }
 
-// incidentList renders ":::incidents": a card for each. js/on-call.js adds the reader's progress.
+// incidentList renders ":::incidents": a card for each, under the title of its part.
+// js/on-call.js adds the reader's progress.
 func (l *layout) incidentList() block {
-	var cards []fields
-	for _, in := range l.incidents {
-		cards = append(cards, fields{
-			"Page":       l.pages[incidentPrefix+in.Name],
-			"Chart":      in.replays[l.Lang].Charts[0],
-			"Difficulty": in.Difficulty,
-			"Minutes":    in.Minutes,
-		})
+	var parts []fields
+	for _, p := range l.route {
+		var cards []fields
+		for _, name := range p.incidents {
+			in := l.incidentOf(name)
+			cards = append(cards, fields{
+				"Page":       l.pages[name],
+				"Chart":      in.replays[l.Lang].Charts[0],
+				"Difficulty": in.Difficulty,
+				"Minutes":    in.Minutes,
+			})
+		}
+		if cards != nil {
+			parts = append(parts, fields{"ID": p.id, "Title": l.practiceTitle(p), "Cards": cards})
+		}
 	}
-	return block{kind: tool, wide: true, html: l.execute("incidents", cards)}
+	list := fields{"Parts": parts, "Count": len(l.incidents)}
+	return block{kind: tool, wide: true, html: l.execute("incidents", list)}
 }

@@ -20,6 +20,7 @@ type layout struct {
 	section *section       // nil before the first h2
 	anchors template.HTML  // waiting for the next block
 	count   map[string]int // of each directive so far
+	strip   template.HTML  // under the title, if the page has a whole demo
 }
 
 func (d *document) layOut() {
@@ -28,7 +29,7 @@ func (d *document) layOut() {
 		l.block(n)
 	}
 	l.blocks[len(l.blocks)-1].html += l.anchors
-	l.blocks[0].html = d.crumb() + l.blocks[0].html + d.startLink()
+	l.blocks[0].html = d.crumb() + l.blocks[0].html + l.strip + d.startLink()
 	d.Parts = arrange(l.blocks)
 	if len(d.citations) > 0 && l.count["references"] == 0 {
 		d.errs.Add(d.citations[0].Pos, "the page has citations but no :::references")

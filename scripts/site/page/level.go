@@ -35,10 +35,15 @@ func (c *course) levelPages() (names []string) {
 // IsLevel reports whether this is the page of a level.
 func (d *document) IsLevel() bool { return slices.Contains(d.levelPages(), d.Name) }
 
+// levelOf returns the level that a page shows.
+func (e *edition) levelOf(page string) *level.Level {
+	return e.levels[e.Lang][slices.Index(e.levelPages(), page)]
+}
+
 // levelView is the data of the template "level".
 type levelView struct {
 	*level.Level
-	Number    int // in its track
+	Place     string // on the route
 	Heading   template.HTML
 	Situation string
 	Layout    string // of a batch's bytes, if the task has that
@@ -48,7 +53,8 @@ type levelView struct {
 	ClientCallsURL         string        // "" unless the program is an application
 	RealProgram            template.HTML // ends the debrief
 	LessonURL, LessonTitle string
-	Next                   *document // nil for the last level
+	Onward                 routeLink
+	OnCall                 *routeLink // nil unless that is another way on
 
 	StartCode, SolutionCode template.HTML
 	Data                    levelData
@@ -86,15 +92,14 @@ func (d *document) layOutLevel() {
 }
 
 func (l *layout) levelView(n *markdown.Directive) levelView {
-	pages := l.levelPages()
-	index := slices.Index(pages, l.Name)
-	lv := l.levels[l.Lang][index]
+	lv := l.levelOf(l.Name)
 	args := strings.Fields(n.Arg)
 	lessonPage, _, _ := strings.Cut(args[0], "#")
 	situation, byteLayout, _ := strings.Cut(lv.Task.Task, "\n ")
 	view := levelView{
 		Level:        lv,
-		Number:       slices.Index(lv.Track.Levels, lv) + 1,
+		Place:        l.RoutePlace(),
+		Onward:       l.onwardLink(),
 		Heading:      l.html(l.root.FirstChild()),
 		Situation:    situation,
 		Hints:        l.hints(markdown.Children(n)),
@@ -114,8 +119,8 @@ func (l *layout) levelView(n *markdown.Directive) levelView {
 	if lv.Track.Name == "application" {
 		view.ClientCallsURL = l.href(mention{l.pos(n), clientCallsPage})
 	}
-	if index+1 < len(pages) {
-		view.Next = l.pages[pages[index+1]]
+	if p, levels, index := l.placeOf(l.Name); index+1 < len(levels) {
+		view.OnCall = l.onCallLink(p)
 	}
 	for block := n.NextSibling(); block != nil; block = block.NextSibling() {
 		view.RealProgram += l.realProgram(block)
@@ -144,21 +149,23 @@ func (l *layout) starlark(n ast.Node, code string) template.HTML {
 	return html
 }
 
-// levelList renders ":::levels": a card for each level, under the title of its track.
+// levelList renders ":::levels": a card for each level, under the title of its part. The first
+// card of each track has the track's name as its id.
 func (l *layout) levelList() block {
-	var tracks []fields
-	for _, first := range l.levels[l.Lang] {
-		if first != first.Track.Levels[0] {
-			continue
-		}
+	var parts []fields
+	for _, p := range l.route {
 		var cards []fields
-		for i, lv := range first.Track.Levels {
-			cards = append(cards, fields{"Number": i + 1, "Page": l.pages[levelPrefix+lv.Task.Level],
+		for i, name := range p.levels {
+			lv := l.levelOf(name)
+			cards = append(cards, fields{"Number": i + 1, "Page": l.pages[name],
+				"Track": lv.Track.Name, "IsFirstOfTrack": lv == lv.Track.Levels[0],
 				"Listing": faultListing(lv)})
 		}
-		tracks = append(tracks, fields{"Track": first.Track, "Cards": cards})
+		if cards != nil {
+			parts = append(parts, fields{"ID": p.id, "Title": l.practiceTitle(p), "Cards": cards})
+		}
 	}
-	return block{kind: tool, wide: true, html: l.execute("levels", tracks)}
+	return block{kind: tool, wide: true, html: l.execute("levels", parts)}
 }
 
 // faultListing returns three lines of a starting program, and marks the one at which the first

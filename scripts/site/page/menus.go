@@ -9,15 +9,15 @@ import (
 
 // The header names these pages by the messages page.shortcut.NAME, and others by their headings.
 var (
-	shortcuts   = []string{workshopPage, onCallPage, "playground"}
-	firstOfMore = []string{"questions", "check", "glossary"}
+	shortcuts = []string{workshopPage, onCallPage, "playground"}
+	underMore = []string{"questions", "check", "glossary"}
 )
 
 // menus are the links of a page's header.
 type menus struct {
-	Course       []menuPart
-	Shortcuts    []menuLink
-	More, Others []menuLink // the two lists under "More"
+	Course    []menuPart
+	Shortcuts []menuLink
+	More      []menuLink
 }
 
 type menuPart struct {
@@ -35,13 +35,13 @@ func (link menuLink) isCurrent() bool { return link.Current != "" }
 
 // IsUnderMore reports whether "More" has the current page.
 func (m menus) IsUnderMore() bool {
-	return slices.ContainsFunc(slices.Concat(m.More, m.Others), menuLink.isCurrent)
+	return slices.ContainsFunc(m.More, menuLink.isCurrent)
 }
 
 // menus returns the header's links. courseDir leads from this page to those of the course.
 func (d *document) menus(courseDir string) menus {
 	linksTo := func(names ...string) []menuLink { return d.menuLinks(courseDir, names) }
-	m := menus{Shortcuts: linksTo(shortcuts...), More: linksTo(firstOfMore...)}
+	m := menus{Shortcuts: linksTo(shortcuts...), More: linksTo(underMore...)}
 	if d.HasManual() {
 		link := d.manualMenuLink()
 		if strings.HasPrefix(d.Name, ManualDir) {
@@ -50,13 +50,9 @@ func (d *document) menus(courseDir string) menus {
 		m.More = append(m.More, link)
 	}
 	m.More = append(m.More, linksTo(downloadsPage)...)
-	listed := slices.Concat([]string{homePage, downloadsPage}, shortcuts, firstOfMore)
 	for _, p := range d.route {
-		m.Course = append(m.Course, menuPart{d.partTitle(&p), linksTo(p.lessons...)})
-		listed = append(listed, p.lessons...)
+		m.Course = append(m.Course, menuPart{d.partTitle(p), linksTo(p.lessons...)})
 	}
-	isListed := func(name string) bool { return slices.Contains(listed, name) }
-	m.Others = linksTo(slices.DeleteFunc(slices.Clone(d.order), isListed)...)
 	return m
 }
 
@@ -73,10 +69,10 @@ func (d *document) menuLinks(courseDir string, names []string) (links []menuLink
 			continue
 		}
 		link := menuLink{Href: courseDir + name + ".html", Label: target.Heading}
-		if slices.Contains(shortcuts, name) || slices.Contains(firstOfMore, name) {
+		if slices.Contains(shortcuts, name) || slices.Contains(underMore, name) {
 			link.Label = d.T("page.shortcut." + name)
 		}
-		if target.RoutePlace() != "" {
+		if target.IsLesson() {
 			link.Lesson = name
 		}
 		if name == d.Name {

@@ -62,7 +62,7 @@ type course struct {
 	errs       *source.Errors
 	editions   []*edition // in the order of Languages
 	order      []string   // page names
-	route      []routePart
+	route      []*routePart
 	terms      map[string]*source.Node
 	references map[string]*source.Node
 	runs       map[string][]byte   // the files of recorded runs, by path

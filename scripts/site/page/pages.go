@@ -29,6 +29,7 @@ func (c *course) loadOrder() {
 	if len(c.order) == 0 || c.order[0] != homePage {
 		c.errs.Add(list.Pos, "want a list of pages that begins with %q", homePage)
 	}
+	c.checkRouteIsComplete(list.Pos)
 }
 
 func (c *course) addPage(n *source.Node) {
@@ -39,10 +40,15 @@ func (c *course) addPage(n *source.Node) {
 	c.order = append(c.order, n.Text)
 }
 
-// pageNames returns the pages of orderFile, and then those of the levels and the incidents, which
-// no menu lists.
-func (c *course) pageNames() []string {
-	return slices.Concat(c.order, c.levelPages(), c.incidentPages())
+// pageNames returns all pages in reading order. A part's levels and incidents follow its lessons.
+func (c *course) pageNames() (names []string) {
+	for _, name := range c.order {
+		names = append(names, name)
+		if p := c.partEndingWith(name); p != nil {
+			names = append(names, p.practice()...)
+		}
+	}
+	return names
 }
 
 func (c *course) parsePages() {
@@ -136,6 +142,10 @@ func (d *document) checkTranslationOf(original *document) {
 				d.errs.Add(c.Pos, "[^%s] is missing from %s", c.text, b.file)
 			}
 		}
+	}
+	if d.chapter != original.chapter {
+		d.errs.Add(source.Start(d.file), "chapter is %q here but %q in %s", d.chapter,
+			original.chapter, original.file)
 	}
 	if d.golden.text != original.golden.text {
 		d.errs.Add(d.golden.Pos, "golden is %q here but %q in %s", d.golden.text, original.golden.text,

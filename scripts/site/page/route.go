@@ -1,89 +1,128 @@
 package page
 
 import (
-	"html/template"
 	"slices"
 
-	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/source"
 )
 
-// routePart is a named run of lessons. The route is all of them, in the order of orderFile.
+// routePart is a part of the course: its lessons, and then the levels and incidents that need
+// nothing from a later part. The route is all parts, in the order of orderFile.
 type routePart struct {
-	id      string
-	lessons []string // page names
+	id                         string
+	lessons, levels, incidents []string // page names
 }
 
-// loadRoutePart reads an entry {"part": ID, "lessons": [PAGE…]} of orderFile.
+// practice returns the pages that follow the part's lessons.
+func (p *routePart) practice() []string { return slices.Concat(p.levels, p.incidents) }
+
+// loadRoutePart reads an entry of orderFile that has "part", "lessons", "levels" and "incidents".
 func (c *course) loadRoutePart(n *source.Node) {
-	n.CheckFields([]string{"part"}, nil, []string{"lessons"}, c.errs)
+	n.CheckFields([]string{"part"}, nil, []string{"lessons", "levels", "incidents"}, c.errs)
 	lessons := n.Fields["lessons"]
 	if lessons == nil || len(lessons.Items) == 0 {
 		c.errs.Add(n.Pos, `a part of the route needs "lessons": a list of pages`)
 		return
 	}
-	p := routePart{id: n.Get("part")}
+	p := &routePart{id: n.Get("part")}
+	c.route = append(c.route, p)
 	for _, lesson := range lessons.Items {
 		c.addPage(lesson)
 		p.lessons = append(p.lessons, lesson.Text)
 	}
-	c.route = append(c.route, p)
+	c.loadPractice(n.Fields["levels"], levelPrefix, c.levelPages(), &p.levels)
+	c.loadPractice(n.Fields["incidents"], incidentPrefix, c.incidentPages(), &p.incidents)
 }
 
-// partOf returns the part that has a page, and the page's index in it; nil if it is no lesson.
-func (c *course) partOf(name string) (*routePart, int) {
-	for i, p := range c.route {
-		if at := slices.Index(p.lessons, name); at >= 0 {
-			return &c.route[i], at
+// loadPractice adds the page of each level or incident in a list, which may be nil, to pages.
+func (c *course) loadPractice(list *source.Node, prefix string, known []string, pages *[]string) {
+	if list == nil {
+		return
+	}
+	for _, item := range list.Items {
+		name := prefix + item.Text
+		switch p, _, _ := c.placeOf(name); {
+		case !slices.Contains(known, name):
+			c.errs.Add(item.Pos, "unknown level or incident %q", item.Text)
+		case p != nil:
+			c.errs.Add(item.Pos, "duplicate page %q", name)
+		default:
+			*pages = append(*pages, name)
 		}
 	}
-	return nil, 0
+}
+
+// checkRouteIsComplete reports the levels and incidents that belong to no part.
+func (c *course) checkRouteIsComplete(pos source.Pos) {
+	for _, name := range slices.Concat(c.levelPages(), c.incidentPages()) {
+		if p, _, _ := c.placeOf(name); p == nil {
+			c.errs.Add(pos, "no part of the route has %q", name)
+		}
+	}
+}
+
+// placeOf returns the part that has a page, that part's pages of the same kind, and the page's
+// index among them. The part is nil if the page is not on the route.
+func (c *course) placeOf(name string) (p *routePart, peers []string, index int) {
+	for _, p := range c.route {
+		for _, peers := range [][]string{p.lessons, p.levels, p.incidents} {
+			if index := slices.Index(peers, name); index >= 0 {
+				return p, peers, index
+			}
+		}
+	}
+	return nil, nil, 0
+}
+
+// partEndingWith returns the part whose last lesson is this page, or nil.
+func (c *course) partEndingWith(name string) *routePart {
+	for _, p := range c.route {
+		if p.lessons[len(p.lessons)-1] == name {
+			return p
+		}
+	}
+	return nil
+}
+
+// nextOnRoute returns the lesson, level or incident after this one; nil at the route's end.
+func (d *document) nextOnRoute() *document {
+	var names []string
+	for _, p := range d.route {
+		names = slices.Concat(names, p.lessons, p.practice())
+	}
+	if next := slices.Index(names, d.Name) + 1; next < len(names) {
+		return d.pages[names[next]]
+	}
+	return nil
+}
+
+// IsLesson reports whether this page is a lesson of the route.
+func (d *document) IsLesson() bool {
+	p, _, _ := d.placeOf(d.Name)
+	return p != nil && slices.Contains(p.lessons, d.Name)
+}
+
+// kind returns "lesson", "level", "incident" or, for a page that is not on the route, "".
+func (d *document) kind() string {
+	switch {
+	case d.IsLesson():
+		return "lesson"
+	case d.IsLevel():
+		return "level"
+	case d.IsIncident():
+		return "incident"
+	}
+	return ""
 }
 
 func (e *edition) partTitle(p *routePart) string { return e.T("page.route.part." + p.id) }
 
-// RoutePlace returns where the page is in the route: "Basics, lesson 2 of 5"; "" for no lesson.
+// RoutePlace returns where the page is on the route, such as "Basics, lesson 2 of 5", or "".
 func (d *document) RoutePlace() string {
-	p, at := d.partOf(d.Name)
+	p, peers, index := d.placeOf(d.Name)
 	if p == nil {
 		return ""
 	}
-	return d.T("page.route.place", "part", d.partTitle(p), "number", at+1, "all", len(p.lessons))
-}
-
-// crumb renders the line above a lesson's title.
-func (d *document) crumb() template.HTML {
-	p, at := d.partOf(d.Name)
-	if p == nil {
-		return ""
-	}
-	return d.execute("crumb", fields{"Place": d.RoutePlace(), "Lessons": p.lessons, "At": at})
-}
-
-// routeMap renders ":::route": a card for each lesson. js/route.js adds the reader's progress.
-func (l *layout) routeMap(n *markdown.Directive) template.HTML {
-	if n.Arg != "" || l.section == nil || len(l.route) == 0 { // it contains h3s
-		l.errorf(n, ":::route takes no argument, comes after an h2, and needs parts in %s", orderFile)
-	}
-	var parts []fields
-	count := 0
-	for _, p := range l.route {
-		var cards []fields
-		for i, name := range p.lessons {
-			cards = append(cards, fields{"Name": name, "Title": l.pages[name].Heading,
-				"Number": i + 1, "IsFirst": count == 0})
-			count++
-		}
-		parts = append(parts, fields{"Title": l.partTitle(&p), "Lessons": cards,
-			"Question": l.T("page.route.question." + p.id)})
-	}
-	return l.execute("route", fields{"Parts": parts, "Count": count})
-}
-
-// startLink renders the front page's link to the first lesson.
-func (d *document) startLink() template.HTML {
-	if d.Name != homePage || len(d.route) == 0 {
-		return ""
-	}
-	return d.execute("start", d.pages[d.route[0].lessons[0]])
+	return d.T("page.route.place."+d.kind(),
+		"part", d.partTitle(p), "number", index+1, "all", len(peers))
 }

@@ -18,15 +18,8 @@ func (s *Sources) Syllabus() ([]SyllabusPage, error) {
 	var pages []SyllabusPage
 	for _, name := range c.pageNames() {
 		d := c.editions[0].pages[name]
-		page := SyllabusPage{Name: name, Title: map[string]string{}, RightAnswers: d.rightAnswers}
-		switch {
-		case d.IsIncident():
-			page.Kind = "incident"
-		case d.IsLevel():
-			page.Kind = "level"
-		case d.RoutePlace() != "":
-			page.Kind = "lesson"
-		}
+		page := SyllabusPage{Name: name, Kind: d.kind(), Title: map[string]string{},
+			RightAnswers: d.rightAnswers}
 		for _, e := range c.editions {
 			page.Title[e.Lang] = e.pages[name].Heading
 		}

@@ -82,13 +82,7 @@ func (e *edition) view(name string, other *edition) *pageView {
 	d := e.pages[name]
 	v := &pageView{document: d, Assets: e.assets, Other: other, Path: e.Dir, Menus: d.menus(""),
 		Search: e.courseSearchBox(), Sidebar: e.sidebarOf(e.Dir + name + ".html")}
-	sequence := e.order
-	if d.IsIncident() {
-		sequence = append([]string{onCallPage}, e.incidentPages()...)
-	}
-	if d.IsLevel() {
-		sequence = append([]string{workshopPage}, e.levelPages()...)
-	}
+	sequence := e.pageNames()
 	index := slices.Index(sequence, name)
 	if index > 0 {
 		v.Previous, v.Path = e.pages[sequence[index-1]], e.Dir+d.Name+".html"
@@ -104,12 +98,7 @@ func (e *edition) view(name string, other *edition) *pageView {
 }
 
 // Pages returns all pages in reading order.
-func (v *pageView) Pages() (pages []*document) {
-	for _, name := range v.pageNames() {
-		pages = append(pages, v.pages[name])
-	}
-	return pages
-}
+func (v *pageView) Pages() []*document { return v.documents(v.pageNames()) }
 
 // Home reports whether this is the front page.
 func (v *pageView) Home() bool { return v.Name == homePage }

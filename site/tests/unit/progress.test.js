@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { nextLesson } from "../../js/route.js";
+import { nextPage } from "../../js/route.js";
 import { Progress } from "../../ui/saved/progress.js";
 import { Store } from "../../ui/saved/storage.js";
 
@@ -50,7 +50,7 @@ test("solved exercises join what an earlier release stored, and outlive a build"
 });
 
 test("the route continues after the lesson solved last, and then with those skipped", () => {
-  const next = (/** @type {string[]} */ ...solved) => nextLesson(["a", "b", "c", "d"], solved);
+  const next = (/** @type {string[]} */ ...solved) => nextPage(["a", "b", "c", "d"], solved);
   assert.equal(next(), "a");
   assert.equal(next("a", "authors"), "b");
   assert.equal(next("c", "b"), "d");

@@ -38,11 +38,12 @@ export class Exercise {
   /** What goes beside the verdict: the check's button and, in the course, the way on. */
   onwardView() {
     if (this.#awaitsFirstMove) return null;
-    const { t, check, context } = this.#parts;
-    const next = context.course && this.#isSolved && document.querySelector("a.turn-next");
+    const { check, context } = this.#parts;
+    /** @type {HTMLElement | false | null} the link to the next lesson, or the end of the part */
+    const next = context.course && this.#isSolved && document.querySelector("[data-onward]");
     return [check.buttonView(() => this.#showStage()),
-      next && h("a", { class: "onward", href: next.getAttribute("href") },
-        t("play.next-lesson", { title: next.lastElementChild?.textContent }))];
+      next && h("a", { class: "onward", href: next.getAttribute("href") ?? `#${next.id}` },
+        next.dataset.onward)];
   }
 
   taskView() {
