@@ -83,7 +83,7 @@ func (t Task) proviso() string {
 
 func (t Task) faultLines() []string {
 	lines := []string{t.Say("What can go wrong, with up to {0:fault} in a run:",
-		"fault หรือเหตุขัดข้องที่เกิดได้ ไม่เกิน {0} ครั้งต่อการรัน:", t.Level.MaxFaults)}
+		"fault ที่เกิดได้ ไม่เกิน {0} ครั้งต่อการรัน:", t.Level.MaxFaults)}
 	for _, kind := range t.Level.FaultKinds() {
 		item := wrap(t.Format(kind.Rule()), "    ")
 		item[0] = "  - " + strings.TrimSpace(item[0])

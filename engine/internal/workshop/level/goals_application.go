@@ -10,7 +10,7 @@ import (
 var (
 	commitsAtTheEnd = message{
 		"Without a fault, the last consumer.commit must be the offset after the last record.",
-		"ถ้าไม่มี fault consumer.commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
+		"ถ้าไม่มี fault การเรียก consumer.commit ครั้งสุดท้ายต้องเป็น offset ถัดจาก record สุดท้าย",
 	}
 	repeatsNothing = message{
 		"Without a fault, nothing may be done twice, and the last commit must be the offset after " +
