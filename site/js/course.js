@@ -106,8 +106,18 @@ export function startPage({ tools = [], single } = {}) {
     progress: new Progress(root.pathname, build),
     downloadHint: () => savesData && data.downloadMb && !session.engine?.rung
       ? t("run.download", { mb: data.downloadMb }) : "" };
-  /** @type {Part[]} */
-  const parts = [
+  if (window.parent !== window) reportToParent(page);
+  enableParts(partsOf(tools, single?.startSearch), page);
+  data.scripts = "allowed"; // see scripts-allowed.js
+}
+
+/**
+ * @param {Part[]} tools
+ * @param {Parameters<typeof enableSearch>[2]} startSearch
+ * @returns {Part[]}
+ */
+function partsOf(tools, startSearch) {
+  return [
     ["ol.guide", enableGuide],
     [".demo-strip", enableDemoStrip],
     ["section.quiz", enableQuiz],
@@ -118,16 +128,13 @@ export function startPage({ tools = [], single } = {}) {
     [".colophon", showProgress],
     ["[data-offline-mb] .colophon", enableSaving],
     ["details.pages-menu", enablePagesMenu],
-    ["div.search", (box) => enableSearch(box, root, single?.startSearch)],
+    ["div.search", (box, { root }) => enableSearch(box, root, startSearch)],
     ["template#terms", enableTerms],
     ["a.lang-switch", enableLanguageLink],
     [".deeper", enableFolds],
     ["main", enableStickyColumns],
     ["main", openForPrint],
   ];
-  if (window.parent !== window) reportToParent(page);
-  enableParts(parts, page);
-  data.scripts = "allowed"; // see scripts-allowed.js
 }
 
 /**

@@ -4,6 +4,7 @@
 import { h, render } from "../ui/dom.js";
 import { all, find } from "./dom.js";
 
+/** @import { KlogPlaygroundElement } from "../embed/element.mjs" */
 /** @import { Translate } from "../ui/types.js" */
 
 /**
@@ -32,6 +33,7 @@ export function enableRoute(t) {
     mark.className = "lesson-mark";
     return { link, mark, name: link.dataset.lesson ?? "" };
   });
+  hideRepeatedOnward();
   const drawMap = document.querySelector("nav.route") && enableMap(t);
 
   return (/** @type {string[]} */ solved) => {
@@ -49,6 +51,16 @@ export function enableRoute(t) {
     }
     drawMap?.(solved);
   };
+}
+
+/** The link to the next lesson is under the exercise, or else beside its "Solved". */
+function hideRepeatedOnward() {
+  const [onward] = all("main > a.onward");
+  for (const exercise of /** @type {KlogPlaygroundElement[]} */ (all("klog-playground[goal]"))) {
+    exercise.addEventListener("klog-result", ({ detail: { state } }) => {
+      onward?.classList.toggle("is-repeated", state === "solved");
+    });
+  }
 }
 
 /**

@@ -45,7 +45,7 @@
 //	                            a question, a line "---", an explanation and a line ":::"
 //	:::note kafka … :::         how Kafka differs; at most one under each h2
 //	:::references, :::glossary  the sources that the page cites; all terms
-//	:::route                    a card for each lesson that site/content/pages.json puts in a part
+//	:::route                    the lessons, levels and incidents of each part of site/content/pages.json
 //	:::downloads KIND … :::     this build's files of one kind, and how to use them (downloads.go)
 //	:::teachers                 a line with links to the authors' page and to the downloads
 //	:::element [playground] LIST

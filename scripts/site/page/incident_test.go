@@ -68,7 +68,6 @@ func addIncident(t *testing.T, site fstest.MapFS) {
 	t.Helper()
 	list := "---\ntitle: T\ndescription: D\n---\n\n# On call {#top}\n\n:::incidents\n"
 	for name, text := range map[string]string{
-		"incidents/order.json":   `["late"]`,
 		"incidents/changes.json": lateChanges,
 		"incidents/late.json":    lateIncident,
 		"incidents/late.klog":    lateScript,
@@ -80,6 +79,7 @@ func addIncident(t *testing.T, site fstest.MapFS) {
 		site["content/"+name] = &fstest.MapFile{Data: []byte(text)}
 	}
 	edit(t, site, pageList, `"lesson"`, `"on-call", "lesson"`)
+	addPart(t, site, `"incidents": ["late"]`)
 }
 
 func renderWithIncident(t *testing.T, assets Assets) map[string][]byte {
@@ -103,7 +103,7 @@ func TestAnIncidentBecomesAnElementWithARecordedRun(t *testing.T) {
 		`<span slot="about">How fast it cooks.</span>`, `<span slot="choice">slow</span>`,
 		`<span slot="choice" data-set="@cook --rate 20/s">fast <small>20/s</small></span>`,
 		`<span slot="cost">Secret cost.</span>`, `<div slot="onward">`, `href="lesson.html"`,
-		"All incidents", `rel="prev" href="on-call.html"`)
+		"Back to your route", `rel="prev" href="on-call.html"`)
 	url := runsAttr.FindStringSubmatch(page)
 	if url == nil || files[path.Join("en", url[1])] == nil {
 		t.Errorf("the recorded run is missing: %q", url)
@@ -126,15 +126,30 @@ func TestWithoutScriptsAnIncidentShowsItsEvidenceAndFoldsItsAnswers(t *testing.T
 	}
 }
 
-func TestOnlyTheListLeadsToAnIncident_CI(t *testing.T) {
+func TestOnlyTheListAndTheRouteLeadToAnIncident_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	files := renderWithIncident(t, testAssets)
 	wants(t, string(files["en/on-call.html"]), `href="on-call-late.html"`, "<span>Lag</span>",
 		`class="spark-main" d="M0,100 `, "<b>Late orders</b>", `rel="next" href="lesson.html"`)
 	trace := regexp.MustCompile(`on-call-late|Late orders|Secret|@cook|on-call\.done`)
+	neighbours := regexp.MustCompile(`on-call|intro\.html`)
 	for name, data := range files {
-		if !strings.Contains(name, onCallPage) && trace.Match(data) {
+		if !neighbours.MatchString(name) && trace.Match(data) {
 			t.Errorf("%s has %q", name, trace.Find(data))
+		}
+	}
+}
+
+func TestAnIncidentBelongsToExactlyOnePart(t *testing.T) {
+	for list, want := range map[string]string{
+		`[]`:               `no part of the route has "on-call-late"`,
+		`["late", "late"]`: `duplicate page "on-call-late"`,
+	} {
+		site := copySite(t)
+		addIncident(t, site)
+		edit(t, site, pageList, `["late"]`, list)
+		if _, err := render(site, testAssets, sampleRepo()); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: got %v, want %q", list, err, want)
 		}
 	}
 }

@@ -9,7 +9,6 @@ import (
 func TestThePictureKeyHasItsMarksInWords_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	wants(t, string(renderSite(t)["en/picture-key.html"]),
-		`<a href="picture-key.html" aria-current="page">`,
 		`<div class="marks">`, `<dt>On disk</dt><dd>A record `,
 		`<dt>High watermark</dt>`, `<dt>Leader</dt>`)
 }

@@ -39,6 +39,8 @@ func addWorkshop(t *testing.T, site fstest.MapFS) {
 		site["content/"+lang+"/client-calls.md"] = &fstest.MapFile{Data: []byte(clientCalls)}
 	}
 	edit(t, site, pageList, `"lesson"`, `"workshop", "client-calls", "lesson"`)
+	addPart(t, site, `"levels": ["produce", "dedup", "recovery", "rebuild", "commit", "dead-letter",
+		"parallel", "points", "payment", "outbox"]`)
 }
 
 func TestALevelsPageHasTheEnginesTaskAndFailure_CI(t *testing.T) {

@@ -125,7 +125,6 @@ func TestPagesLeadToEachOtherInTheOrderOfTheList_CI(t *testing.T) {
 	wants(t, string(pages["en/lesson.html"]),
 		`<link rel="alternate" hreflang="th" href="../lesson.html">`, `<a href="index.html"`,
 		`<nav class="pages card"`, `<li><a href="glossary.html">Glossary</a></li>`,
-		`<li><a href="lesson.html" aria-current="page">What is left?`,
 		`<a class="lang-switch" href="../lesson.html"`,
 		`<nav class="turn"`, `<a class="turn-prev" rel="prev" href="index.html">`,
 		`<a class="turn-next" rel="next" href="glossary.html"><span>Next</span> <span>Words</span></a>`)

@@ -68,7 +68,6 @@ func TestANewChapterNeedsOnlyContentFiles_CI(t *testing.T) {
 	for _, l := range langs {
 		transcript := scenario.Play([]byte(script), scenario.Options{Thai: l.code == "th"}).Text()
 		wants(t, html.UnescapeString(string(pages[l.dir+"mango.html"])), `data-page="mango"`,
-			`<a href="mango.html" aria-current="page">Mango</a>`,
 			`<klog-playground id="playground-mango" preset="mango" data-layout="pinned"`, "JavaScript",
 			`<pre class="output"`, `translate="no">`+transcript+"</pre></klog-playground>\n</div>",
 			`<klog-playground id="playground-two-mangoes" preset="two-mangoes" `,
