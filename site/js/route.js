@@ -112,7 +112,7 @@ function enableMap(t) {
 function doneText(t, done) {
   const amounts = ["lessons", "levels", "incidents"].map((kind) => {
     const count = done.filter((stop) => stop.kind === kind).length;
-    return [kind, t(count === 1 ? `route.${kind}.one` : `route.${kind}`, { count })];
+    return [kind, t(`route.amount.${kind}${count === 1 ? ".one" : ""}`, { count })];
   });
   return t("route.done", Object.fromEntries(amounts));
 }

@@ -123,10 +123,8 @@ function followSteps(list) {
     scrollOnFrom(pressed);
   };
   new ResizeObserver(follow).observe(list);
-  // A step may begin to play some frames after its press, without changing its height.
-  new MutationObserver(() => {
-    if (pressed && isPlaying(pressed)) uncoverChart(pressed);
-  }).observe(list, { subtree: true, attributeFilter: ["data-status"] });
+  // A step may begin and end without changing its height.
+  new MutationObserver(follow).observe(list, { subtree: true, attributeFilter: ["data-status"] });
 }
 
 /** @param {Element} pressed a step */

@@ -64,7 +64,9 @@ test("a switch replays the story, and earlier steps keep it", async ({ page, sit
 
   await button("run.run").click();
   await expect(status).toHaveText(pattern("en", "play.same"));
-  await expect(steps.last()).not.toBeChecked();
+  await expect(steps.last()).toBeChecked(); // the what-if has golden output of its own
+  await steps.last().uncheck();
+  await expect.poll(script).toContain("truncation=high-watermark");
 });
 
 test("steps play from the build's run until the engine has loaded, and only then is it identical",

@@ -198,7 +198,7 @@ test("the demos' cards report a failed download, and one wrong byte", async ({ p
   await expect(alert).toBeHidden();
 });
 
-test("the menu of pages closes on Escape and leads to the picture key", async ({ page, site }) => {
+test("the menu of pages closes on Escape and leads to a page", async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto(`${site.url}en/glossary.html`);
   const opener = page.getByRole("banner").locator("summary:visible");
@@ -209,7 +209,8 @@ test("the menu of pages closes on Escape and leads to the picture key", async ({
   await expect(menu).toBeHidden();
   await expect(opener).toBeFocused();
   await opener.click();
-  await menu.getByRole("link", { name: "Picture key" }).click();
+  await menu.getByRole("link", { name: "Glossary" }).click();
+  await page.getByRole("main").getByRole("link", { name: "picture key" }).click();
   await expect(page.getByRole("region", { name: text("en", "key.records") }).locator("svg").first())
     .toBeVisible();
 });
@@ -217,13 +218,13 @@ test("the menu of pages closes on Escape and leads to the picture key", async ({
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("the header's menus reach every page, and fit the window",
+  test("the header's menus reach the lessons and a few more pages, and fit the window",
     async ({ page, site, browserName }) => {
       test.skip(browserName === "firefox", "its driver cannot click without scripts");
-      const hasOwnList = /^(on-call|workshop)-/;
-      const all = pages.filter(({ lang, path }) => lang === "th" && !hasOwnList.test(path))
-        .map(({ path }) => path || "index.html")
-        .concat("../docs/index.html");
+      const more = ["index", "workshop", "on-call", "playground", "questions", "check", "glossary",
+        "../docs/index", "downloads"];
+      const all = pages.filter(({ lang, html }) => lang === "th" && html.includes('"going-deeper"'))
+        .map(({ path }) => path).concat(more.map((name) => `${name}.html`));
       const header = page.getByRole("banner");
       const links = header.locator("a[href$='.html']:not([hreflang]):visible");
       for (const width of [320, 640, 736, 1366]) {
@@ -256,7 +257,7 @@ test("solving the first lesson marks the route, until progress is cleared",
     await exercise.press("poll", "process");
 
     await page.goBack();
-    await expect(page.getByText(t("route.done", { done: 1, all: 15 }))).toBeVisible();
+    await expect(page.getByText("1 lesson, 0 levels and 0 incidents done")).toBeVisible();
     await expect(flagged("route.solved")).toHaveAttribute("href", "primer.html");
     await expect(flagged("route.continue")).toHaveAttribute("href", "09-partitions.html");
     await expect(page.getByRole("link", { name: `${t("route.resume")} Partitions and keys` }))

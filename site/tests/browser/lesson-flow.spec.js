@@ -31,10 +31,12 @@ const expectUncovered = (locator) => expect.poll(() => locator.evaluate((target)
 
 test("the transport and the slider show in their turn, and move nothing @smoke @firefox",
   async ({ page, site }) => {
-    const { list, steps, sentence, timeline, button, play } = await open({ page, site });
+    const { element, list, steps, sentence, timeline, button, play } = await open({ page, site });
     const [slider, sliderRow] = [list.getByRole("slider"), list.locator(".guide-slider")];
     const answer = page.locator(".answer > summary").first();
-    await expect(sentence).toContainText("The till sends three orders");
+    await expect(element.locator(".lesson-prompt")).toHaveText("Press step 1 to begin.");
+    await expect(element.locator(".lesson-prompt")).toBeVisible();
+    await expect(sentence).toBeHidden();
     for (const later of [timeline, button("player.play"), button("player.next"), slider, answer,
       list.locator(".slider-value")]) await expect(later).toBeHidden();
     const run = await button("run.run").boundingBox();
@@ -67,16 +69,34 @@ for (const name of BASICS) {
     { tag: name === "primer" ? "@smoke" : [] }, async ({ page, site }) => {
       await open({ page, site }, `en/${name}.html`);
       for (const each of await page.locator("main > .part ol.guide").all()) {
-        const { list, steps, play } = guideOf(page, await each.getAttribute("data-player"));
+        const { list, steps, sentence, play } =
+          guideOf(page, await each.getAttribute("data-player"));
         await expect(list.locator(".guide-note").filter({ visible: true })).toHaveCount(0);
         for (const index of (await steps.all()).keys()) await play(index);
-        await expect(list.locator(".guide-note").filter({ visible: true }))
-          .toHaveCount(await steps.count());
+        // The last note is under the picture, and the others are in the list.
+        const notes = list.locator(".guide-note > p:last-child");
+        await expect(sentence).toContainText(await notes.last().textContent());
+        const count = await steps.count();
+        await expect(notes).toHaveCount(count);
+        for (let i = 0; i < count - 1; i++) await expect(notes.nth(i)).toBeVisible();
       }
-      const terms = page.locator("main > .has-steps > .words a.term:not(.note *, .program *)");
+      const terms = page.locator("main > .has-steps > .words a.term"
+        + ":not(.note *, .program *, [data-under-picture] *)");
       await expect(terms.filter({ visible: false })).toHaveText([]);
     });
 }
+
+test("after a switch, the list says once which notes are older", async ({ page, site }) => {
+  const { list, steps, play } = await open({ page, site }, "en/03-produce.html");
+  const remark = list.getByText(text("en", "guide.before"));
+  for (const index of [0, 1, 2, 3]) await play(index);
+  await expect(remark).toHaveCount(0);
+  await steps.last().check();
+  await expect(remark).toBeVisible();
+  await expect(list.locator("[data-switched]")).toHaveCount(4);
+  await steps.last().uncheck();
+  await expect(remark).toHaveCount(0);
+});
 
 test.describe("on a phone", () => {
   test.use({ viewport: PHONE });

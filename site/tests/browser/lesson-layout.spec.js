@@ -24,7 +24,8 @@ test("a step's note is the announced sentence, and a finished step leads back to
       await steps.nth(index).click();
       await expect(sentence).toHaveText(await note(index).textContent());
       await expect(sentence).toHaveAttribute("aria-live", "polite");
-      await expect(note(index)).toBeVisible();
+      await expect(note(index)).toBeHidden(); // no sentence twice on one screen
+      if (index === 1) await expect(note(0)).toBeVisible();
     }
     await expect(element.locator(".clock")).toHaveCount(0); // no time passes in this story
   });

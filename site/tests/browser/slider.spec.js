@@ -73,7 +73,7 @@ test("the element explains a mistake in its slider", async ({ page, site }) => {
   await expect(page.getByRole("alert")).toContainText('data-values="1-8"');
 });
 
-test("in a chapter, Run returns from the slider to the golden output", async ({ page, site }) => {
+test("in a chapter, Run checks the slider's value, and a step returns to the story", async ({ page, site }) => {
   await page.goto(`${site.url}en/13-failures.html`);
   const id = await page.locator("ol:has(.guide-slider)").first().getAttribute("data-player");
   const { element, list, steps, status, play } = guideOf(page, id);
@@ -83,9 +83,11 @@ test("in a chapter, Run returns from the slider to the golden output", async ({ 
   await play(2);
   await expect(slider).toBeVisible();
   await slider.press("End");
-  await expect(element).toHaveJSProperty("state", "own");
+  await expect(element).toHaveJSProperty("state", "same");
   await expect(element.locator(".sentence .caption").first()).toContainText("18 seconds");
   await element.getByRole("button", { name: "Run", exact: true }).click();
   await expect(status).toHaveText(pattern("en", "play.same"));
+  await expect(slider).not.toHaveValue(start);
+  await steps.last().click();
   await expect(slider).toHaveValue(start);
 });
