@@ -47,7 +47,6 @@
 //	:::references, :::glossary  the sources that the page cites; all terms
 //	:::route                    the lessons, levels and incidents of each part of site/content/pages.json
 //	:::downloads KIND … :::     this build's files of one kind, and how to use them (downloads.go)
-//	:::teachers                 a line with links to the authors' page and to the downloads
 //	:::element [playground] LIST
 //	                            a table from site/embed/element.json, playground.json or quote.json;
 //	                            "files" and "others" list the element's files

@@ -73,7 +73,7 @@ func (l *layout) heading(n *ast.Heading) {
 // oncePerPage lists the directives that take no argument, and that a page may have only once.
 var oncePerPage = []string{
 	"inspector", "audit", "key", "http", "references", "glossary", "deeper", "incidents",
-	"levels", "whole-demo", "demos", "tools", "teachers",
+	"levels", "whole-demo", "demos", "tools",
 }
 
 func (l *layout) directive(n *markdown.Directive) {
@@ -154,10 +154,6 @@ func (l *layout) proseDirective(n *markdown.Directive) {
 		l.add(n, block{html: l.scriptReference(n)})
 	case "element":
 		l.add(n, block{html: l.elementTable(n)})
-	case "teachers":
-		l.addID(n, "downloads")
-		l.add(n, block{html: l.execute("teachers",
-			fields{"Root": l.Root, "Downloads": l.downloadsOf(OfflineCourse)})})
 	case "downloads":
 		l.add(n, block{html: l.downloadList(n)})
 	case "route":
