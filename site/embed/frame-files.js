@@ -5,14 +5,16 @@ import { button } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
 import { download } from "../ui/export.js";
 import { languageOf, shorten, translator } from "../ui/i18n.js";
-import { FILE_NAME, MAX_FILE_MB, formatFile, readFile } from "../ui/saved/file.js";
+import { MAX_FILE_MB, formatFile, readFile } from "../ui/saved/file.js";
 import { isOfFrame, readFrameWork, writeFrameWork } from "../ui/saved/frame-work.js";
+import { fileNameOf } from "../ui/saved/learner.js";
 import { mergeWork } from "../ui/saved/merge.js";
 
 export const hasSavedWork = () => Object.keys(readFrameWork(location.pathname).elements).length > 0;
 
 function save() {
-  download(FILE_NAME, formatFile({ work: readFrameWork(location.pathname), savedAt: new Date() }));
+  const work = readFrameWork(location.pathname);
+  download(fileNameOf(""), formatFile({ work, savedAt: new Date() }));
 }
 
 /**

@@ -1,11 +1,10 @@
 // Records and shows the reader's progress: check marks on verified sections and on the route,
-// and the buttons that save, load and clear it.
+// and the menu that saves, loads and clears it.
 
-import { button } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
 import { all, mount } from "./dom.js";
 import { markIncidents } from "./on-call.js";
-import { progressFileButtons } from "./progress-file/buttons.js";
+import { mountProgressMenu } from "./progress-file/menu-button.js";
 import { enableRoute } from "./route.js";
 
 /** @import { KlogDemoElement, KlogElement, KlogPlaygroundElement } from "../embed/element.mjs" */
@@ -21,26 +20,10 @@ export function showProgress(footer, page) {
     (mark) => (item.querySelector("a") ?? item).append(mark),
     () => item.dataset.sections?.split(" ").every((id) => progress.hasProved(id))
       && h("small", { class: "verified" }, `✓ ${t("progress.verified")}`)));
-  let status = "";
-  const clear = () => {
-    status = t("progress.cleared");
-    progress.clear();
-  };
-  const loadedFile = document.createElement("div");
-  loadedFile.className = "task";
-  const fileButtons = progressFileButtons(loadedFile, page, () => update());
-  const files = footer.appendChild(document.createElement("div"));
-  files.className = "progress-files";
-  const form = mount((container) => files.append(container, loadedFile), () => [
-    window.parent !== window && h("p", null, t("progress.framed")),
-    h("p", null, t(progress.isStored ? "progress.stored" : "progress.not-stored")),
-    h("p", { class: "row" }, fileButtons),
-  ]);
-  const clearForm = mount((container) => footer.append(container), () =>
-    h("p", null, button(t("progress.clear"), clear), " ", h("span", { role: "status" }, status)));
+  const drawMenu = mountProgressMenu(footer, page, () => update());
   const drawRoute = enableRoute(t);
   const update = () => {
-    for (const draw of [...marks, form, clearForm]) draw();
+    for (const draw of [...marks, drawMenu]) draw();
     drawRoute(progress.solved);
     markIncidents(t, progress.solved);
   };

@@ -50,13 +50,14 @@ func checkDownloads(t *testing.T, site map[string][]byte) {
 		}
 	}
 	for _, name := range []string{ZipName, singleName} {
-		said := fmt.Sprintf(`%s</a> (%s MB)`, name, megabytes(int64(len(site[downloadsDir+name]))))
-		for _, home := range []string{"index.html", "en/index.html"} {
-			if !bytes.Contains(site[home], []byte(said)) {
-				t.Errorf("%s does not say %q", home, said)
+		said := fmt.Sprintf(`%s</a> <span class="unbroken">(%s MB)`, name,
+			megabytes(int64(len(site[downloadsDir+name]))))
+		for _, list := range []string{"downloads.html", "en/downloads.html"} {
+			if !bytes.Contains(site[list], []byte(said)) {
+				t.Errorf("%s does not say %q", list, said)
 			}
-			if bytes.Contains(inZip[zipFolder+home], []byte(said)) {
-				t.Errorf("%s in the zip leads to a download", home)
+			if bytes.Contains(inZip[zipFolder+list], []byte(said)) {
+				t.Errorf("%s in the zip leads to a download", list)
 			}
 		}
 	}
@@ -226,19 +227,14 @@ func TestPagesOfADiskSaySo_CI(t *testing.T) {
 	if err := b.load(); err != nil {
 		t.Fatal(err)
 	}
-	said := map[page.Medium]string{page.Zip: "only from this folder", page.Single: "in this one file"}
+	said := map[page.Medium]string{page.Zip: "copy its whole folder", page.Single: "copy this file"}
 	for medium, words := range said {
 		pages, err := b.render(medium, "engine.js")
 		if err != nil {
 			t.Fatal(err)
 		}
-		for file, html := range pages {
-			if path.Dir(file) != "en" || path.Ext(file) != ".html" {
-				continue
-			}
-			if !bytes.Contains(html, []byte(words)) || bytes.Contains(html, []byte("from this server")) {
-				t.Errorf("%s for %q does not say %q", file, medium, words)
-			}
+		if !bytes.Contains(pages["en/downloads.html"], []byte(words)) {
+			t.Errorf("the downloads page for %q does not say %q", medium, words)
 		}
 		if (pages[page.ShellName] != nil) != (medium == page.Single) {
 			t.Errorf("%q: %d bytes of %s", medium, len(pages[page.ShellName]), page.ShellName)

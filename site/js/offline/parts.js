@@ -20,8 +20,8 @@ export const megabytes = (bytes) => (bytes / 1e6).toFixed(1);
  */
 export function leftOutView(t, leftOut, add) {
   return h("div", { hidden: leftOut.length === 0 }, h("p", null, t("save.left-out")),
-    leftOut.map(([part, bytes]) => h("p", { key: part },
-      button(t(`save.add.${part}`, { mb: megabytes(bytes) }), () => add(part, bytes)))));
+    h("p", { class: "row" }, leftOut.map(([part, bytes]) => button(
+      t(`save.add.${part}`, { mb: megabytes(bytes) }), () => add(part, bytes), { key: part }))));
 }
 
 /**

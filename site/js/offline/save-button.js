@@ -26,10 +26,10 @@ export async function enableSaving(footer, page) {
       isPressed = true;
       resolve(null);
     };
-    const label = t("save.button.none", { mb: document.documentElement.dataset.offlineMb });
+    const title = `${document.documentElement.dataset.offlineMb} MB`;
     // The saver draws the same elements, so the button keeps the focus.
-    render(container, h("p", null,
-      button(label, press, { id: "save-course" }), " ", h("span", { role: "status" })));
+    render(container, [button(t("save.button.none"), press, { id: "save-course", title }),
+      h("div", null, h("div", null, h("p", { role: "status" })))]);
     channel.addEventListener("message", resolve); // another tab has saved the course
     serviceWorkers()?.addEventListener("controllerchange", resolve);
     void ownRegistration(scope).then((registration) => registration && resolve(null));

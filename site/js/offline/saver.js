@@ -1,5 +1,5 @@
-// The footer's button that saves the course for offline use, shows progress, and removes it; and
-// the buttons that add what it leaves out.
+// The footer's button that saves the course for offline use, and shows progress. Once the course
+// is saved, the button opens a menu that adds what was left out, or removes the course.
 
 import { cachesOf } from "../../sw/names.js";
 import { button } from "../../ui/controls.js";
@@ -64,16 +64,12 @@ export class Saver {
 
     /** @private */
     this.text = { status: "", alert: "" };
+    /** @private whether the menu of a saved course is open */
+    this.isOpen = false;
     /** @private */
-    this.render = () => render(container, [
-      h("p", null, button(t(`save.button.${this.state}`, { mb: offlineMb }), () => this.press(),
-        { id: "save-course" }), " ", h("span", { role: "status" }, this.text.status)),
-      leftOutView(t, this.state === "saved" && this.saved?.leftOut || [], (part, bytes) => {
-        find(footer, "#save-course").focus(); // the pressed button goes
-        void this.save(part, bytes);
-      }),
-      h("p", { class: "alert", role: "alert", hidden: !this.text.alert }, this.text.alert),
-    ]);
+    this.footer = footer;
+    /** @private */
+    this.render = () => render(container, this.view());
     this.render();
     /** @private */
     this.notice = new UpdateNotice(footer, t, new RunLock(scope));
@@ -93,11 +89,51 @@ export class Saver {
     // If the state changed meanwhile, a press on "Save" must not remove the course or stop.
     if (pressedIn !== this.state && this.state !== "part") return;
     switch (this.state) {
-      case "none": return this.save(this.language);
-      case "part": return this.save();
-      case "saving": return this.stop();
-      case "saved": return this.remove();
+      case "none":
+        void this.save(this.language);
+        break;
+      case "part":
+        void this.save();
+        break;
+      case "saving":
+        void this.stop();
+        break;
+      case "saved":
+        this.isOpen = !this.isOpen;
+        this.render();
     }
+    this.footer.scrollIntoView({ block: "nearest" });
+  }
+
+  /** @private */
+  view() {
+    const { t, state, text } = this;
+    const hasMenu = state === "saved";
+    const title = state === "none" && `${megabytes(this.needed)} MB`;
+    return [
+      button(t(`save.button.${state}`), () => this.press(),
+        { "id": "save-course", title, "aria-expanded": hasMenu ? this.isOpen : null }),
+      h("div", { hidden: hasMenu && !this.isOpen },
+        h("div", { class: hasMenu && "card" },
+          h("p", { role: "status" }, text.status), hasMenu && this.menuView())),
+      h("p", { class: "alert", role: "alert", hidden: !text.alert }, text.alert),
+    ];
+  }
+
+  /** @private */
+  menuView() {
+    const keepFocus = () => find(this.footer, "#save-course").focus(); // the pressed button goes
+    const remove = () => {
+      keepFocus();
+      void this.remove();
+    };
+    return [
+      leftOutView(this.t, this.saved?.leftOut ?? [], (part, bytes) => {
+        keepFocus();
+        void this.save(part, bytes);
+      }),
+      h("p", null, button(this.t("save.remove"), remove, { isSingle: true })),
+    ];
   }
 
   /** @private */
@@ -170,6 +206,7 @@ export class Saver {
   async save(part, needed = this.needed) {
     const { state: before, saved } = this;
     const total = megabytes(needed + (before === "saved" && saved ? saved.bytes : 0));
+    this.isOpen = true; // so that the reader sees the outcome
     this.alert("");
     this.show("saving", this.t("save.progress", { loaded: "0.0", total }));
     let undo = async () => {};

@@ -1,6 +1,6 @@
 // Says so when the saved course hides whatever its server has now, and offers to remove it.
 
-import { button } from "../../ui/controls.js";
+import { Confirmation } from "../../ui/confirmation.js";
 import { h } from "../../ui/dom.js";
 import { find, mount } from "../dom.js";
 
@@ -17,8 +17,13 @@ export function showWithdrawnNotice(t, remove) {
     await remove();
     location.reload();
   };
-  mount((container) => find(document, "main").prepend(container), () =>
-    h("div", { class: "script-notice", role: "status" },
-      h("p", null, t("save.withdrawn")),
-      h("p", null, button(t("save.withdrawn.remove"), press))))();
+  const confirmation = new Confirmation(t, () => update());
+  /** @type {() => void} */
+  const update = mount((container) => find(document, "main").prepend(container), () =>
+    h("div", { class: "script-notice" },
+      h("p", { role: "status" }, t("save.withdrawn")),
+      h("p", null, confirmation.trigger("course", t("save.remove"))),
+      confirmation.view("course", { question: t("save.withdrawn.question"),
+        answer: t("save.withdrawn.remove"), action: press })));
+  update();
 }

@@ -1,11 +1,11 @@
-// Saves the reader's progress as a file, and shows a file before it is merged.
+// Shows what a progress file holds, and merges it if the reader asks for that.
 
 import { CODE, Disclosure, button, scroller } from "../../ui/controls.js";
 import { h, render } from "../../ui/dom.js";
-import { download } from "../../ui/export.js";
 import { languageOf, shorten } from "../../ui/i18n.js";
 import { readCourseWork, writeCourseWork } from "../../ui/saved/course-work.js";
-import { FILE_NAME, MAX_FILE_MB, formatFile, readFile } from "../../ui/saved/file.js";
+import { MAX_FILE_MB, readFile } from "../../ui/saved/file.js";
+import { plainName } from "../../ui/saved/learner.js";
 import { mergeWork } from "../../ui/saved/merge.js";
 import { find } from "../dom.js";
 import { summarize } from "./summary.js";
@@ -19,6 +19,8 @@ import { summarize } from "./summary.js";
 /** Laying out more of a page's scripts would freeze the page. A merge takes them whole. */
 const MAX_SHOWN_TEXTS = 20;
 const MAX_SHOWN_CHARACTERS = 20_000;
+/** Enough for the name of any file that the course saves. */
+const MAX_SHOWN_FILE_NAME = 100;
 
 /** @type {Record<string, string>} by the kind of page */
 const TEXT_LABELS = { incident: "progress.file.fixes", level: "progress.file.programs" };
@@ -55,18 +57,13 @@ export class ProgressFilePanel {
     this.#hooks = hooks;
   }
 
-  save() {
-    const work = readCourseWork(this.#page.root.pathname);
-    download(FILE_NAME, formatFile({ work, savedAt: new Date() }));
-  }
-
   /**
    * Shows what a file holds. This changes nothing.
    * @param {File} chosen
    */
   async open(chosen) {
     const { t } = this.#page;
-    const name = shorten(chosen.name);
+    const name = plainName(chosen.name, MAX_SHOWN_FILE_NAME);
     this.#chosen = chosen;
     const file = await readFile(chosen);
     if (chosen !== this.#chosen) return;
@@ -81,16 +78,19 @@ export class ProgressFilePanel {
   #preview(name, file) {
     const { t } = this.#page;
     const syllabus = JSON.parse(__KLOG_SYLLABUS__);
-    const { lessons, levels, incidents, pages, unknownPages } = summarize(syllabus, file.work);
+    const { lessons, levels, incidents, answers, pages, unknownPages } =
+      summarize(syllabus, file.work);
     const time = file.savedAt
       .toLocaleString(languageOf(this.#container), { dateStyle: "medium", timeStyle: "short" });
     const items = pages.map((summary) => ({ summary, fold: new Disclosure(() => this.#draw()) }));
     this.#show(() => [
-      h("h2", { tabindex: -1 }, name),
-      h("p", null, t("progress.file.saved-at", { time })),
+      h("h2", { tabindex: -1, translate: "no" }, file.learner || name),
+      h("p", null, file.learner && [h("bdi", { translate: "no" }, name), " · "],
+        t("progress.file.saved-at", { time })),
       h("p", null, h("b", null,
         t("progress.file.lessons", lessons), " · ", t("progress.file.levels", levels), " · ",
-        t("progress.file.incidents", incidents))),
+        t("progress.file.incidents", incidents),
+        answers.count > 0 && ` · ${t("progress.file.answers", answers)}`)),
       h("ul", null, items.map(({ summary, fold }) => this.#pageView(summary, fold))),
       unknownPages > 0 && h("p", null, t("progress.file.unknown", { count: unknownPages })),
       h("p", null, t("progress.file.about-merge")),
@@ -103,13 +103,14 @@ export class ProgressFilePanel {
   /** @type {(summary: PageSummary, fold: Disclosure) => Child} */
   #pageView(summary, fold) {
     const { t } = this.#page;
-    const { page, texts } = summary;
+    const { page, guesses, texts } = summary;
     const label = t(TEXT_LABELS[page.kind] ?? "progress.file.scripts", { count: texts.length });
     const content = () => texts.slice(0, MAX_SHOWN_TEXTS)
       .map((text) => scroller(label, h("pre", CODE, shorten(text, MAX_SHOWN_CHARACTERS))));
     return h("li", null,
       h("b", null, page.title[languageOf(this.#container)]),
       h("div", null, factsOf(t, summary)),
+      guesses.count > 0 && h("div", { class: "guesses" }, t("progress.file.guesses", guesses)),
       texts.length > 0 && fold.render(label, content));
   }
 

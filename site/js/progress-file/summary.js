@@ -14,6 +14,16 @@ import { isRightGuess } from "../predict.js";
 /** @typedef {ReturnType<typeof summaryOf>} PageSummary */
 
 /**
+ * A guess is a guided step's choice or a typed prediction. It comes before the explanation, so a
+ * wrong one is no mistake. Any other answer is to a review question.
+ * @param {[string, number | Prediction]} entry
+ */
+const isGuess = ([id, answer]) => typeof answer !== "number" || id.startsWith("guess#");
+
+/** @param {[string, number | Prediction]} entry */
+const isReviewAnswer = (entry) => !isGuess(entry);
+
+/**
  * Returns how many of some answers belong to a page, and how many of those are right.
  * @type {(page: SyllabusPage, all: [string, number | Prediction][]) =>
  *   { count: number, right: number }}
@@ -46,13 +56,14 @@ function summaryOf(page, { progress, elements }) {
   const help = textsOf("help").map(parseHelp);
   const attempts = textsOf("attempt").map(parseAttempt);
   const fixes = attempts.flatMap(({ fix, otherFixes }) => [fix, ...otherFixes]).map(fixText);
-  const { answers, guesses, otherAnswers } = progress;
+  const given = [...Object.entries(progress.answers), ...Object.entries(progress.guesses)];
   return {
     page,
     isSolved: progress.solved.includes(page.name),
     hasElementWork: entries.length > 0,
-    answers: scoreOf(page, [...Object.entries(answers), ...Object.entries(guesses)]),
-    otherAnswers: scoreOf(page, otherAnswers),
+    answers: scoreOf(page, given.filter(isReviewAnswer)),
+    guesses: scoreOf(page, given.filter(isGuess)),
+    otherAnswers: scoreOf(page, progress.otherAnswers.filter(isReviewAnswer)),
     hints: help.reduce((most, { hintsOpened }) => Math.max(most, hintsOpened), 0),
     sawSolution: help.some(({ solutionShown }) => solutionShown),
     replays: attempts.reduce((sum, { replays }) => sum + replays, 0),
@@ -71,6 +82,8 @@ export function summarize(syllabus, work) {
     const ofKind = all.filter(({ page }) => page.kind === kind);
     return { done: ofKind.filter(({ isSolved }) => isSolved).length, all: ofKind.length };
   };
+  const totalOf = (/** @type {"count" | "right"} */ field) =>
+    all.reduce((sum, { answers }) => sum + answers[field], 0);
   const unknown = new Set([...work.progress.solved,
     ...Object.keys(work.elements).map((key) => parseElementKey(key)?.page)]);
   for (const { name } of syllabus) unknown.delete(name);
@@ -78,7 +91,9 @@ export function summarize(syllabus, work) {
     lessons: solvedOf("lesson"),
     levels: solvedOf("level"),
     incidents: solvedOf("incident"),
-    pages: all.filter((each) => each.isSolved || each.hasElementWork || each.answers.count > 0),
+    answers: { count: totalOf("count"), right: totalOf("right") },
+    pages: all.filter(({ isSolved, hasElementWork, answers, guesses }) =>
+      isSolved || hasElementWork || answers.count + guesses.count > 0),
     unknownPages: unknown.size,
   };
 }

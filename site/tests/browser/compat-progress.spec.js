@@ -7,6 +7,7 @@ import { restoreStorage } from "../support/compat.js";
 import { download } from "../support/download.js";
 import { test } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
+import { loadProgress, progressButton } from "../support/progress-menu.js";
 import { isNew, record, recorded, recording } from "../support/releases.js";
 import { runDemos } from "../support/use.js";
 
@@ -14,13 +15,11 @@ const PAGE = "en/glossary.html";
 
 const buttonOf = (page, key) => page.getByRole("button", { name: text("en", key), exact: true });
 
-const saveFile = async (page) => String((await download(buttonOf(page, "progress.save"))).data);
+const saveFile = async (page) =>
+  String((await download(await progressButton(page, "progress.save"))).data);
 
 async function loadFile(page, json) {
-  const chooser = page.waitForEvent("filechooser");
-  await buttonOf(page, "progress.load").click();
-  await (await chooser)
-    .setFiles({ name: "progress.json", mimeType: "application/json", buffer: Buffer.from(json) });
+  await loadProgress(page, "progress.json", json);
   await expect(buttonOf(page, "progress.file.merge")).toBeVisible();
 }
 

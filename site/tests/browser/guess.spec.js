@@ -7,6 +7,7 @@ import { guideOf } from "../support/guide.js";
 import { text } from "../support/messages.js";
 import { openLesson } from "../support/playground.js";
 import { usePrintStyles } from "../support/print.js";
+import { clearProgress } from "../support/progress-menu.js";
 import { gate } from "../support/server.js";
 
 async function open({ page, site }) {
@@ -40,7 +41,7 @@ test("a guess by keyboard plays its step, says why, and is remembered until clea
     await hasStatuses("done done done next");
     await expect(verdict).toHaveText(text("en", "guide.other", { said: "P1", answer: "P0" }));
     await expect(verdict).toBeVisible();
-    await page.getByRole("button", { name: text("en", "progress.clear") }).click();
+    await clearProgress(page);
     await expect(verdict).toBeHidden();
     await expect(answer).toBeHidden();
   });

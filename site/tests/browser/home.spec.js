@@ -8,6 +8,7 @@ import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
 import { pages } from "../support/pages.js";
 import { playgroundOf } from "../support/playground.js";
+import { clearProgress } from "../support/progress-menu.js";
 import { gate, missing } from "../support/server.js";
 
 const WASM = /\.wasm$/;
@@ -262,7 +263,7 @@ test("solving the first lesson marks the route, until progress is cleared",
     await expect(flagged("route.continue")).toHaveAttribute("href", "09-partitions.html");
     await expect(page.getByRole("link", { name: `${t("route.resume")} Partitions and keys` }))
       .toHaveAttribute("href", "09-partitions.html");
-    await page.getByRole("button", { name: t("progress.clear") }).click();
+    await clearProgress(page);
     await expect(flagged("route.solved")).toHaveCount(0);
     await expect(flagged("route.start")).toHaveAttribute("href", "primer.html");
   });

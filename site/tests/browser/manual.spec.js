@@ -55,6 +55,7 @@ withHost("the saved course offers the manual, which then works without the Engli
     await expect(page.getByText(text("en", "page.unsaved.missing.manual"))).toBeVisible();
     await page.getByRole("link", { name: text("th", "page.unsaved.read.course") }).click();
     await server.comeBack();
+    await foot.open();
     await foot.add("manual").click();
     await isSaved(page, "th", built(), ["th", "manual"]);
     await server.goDown();

@@ -97,6 +97,7 @@ test("what is left out says so offline, and works once it is added", async ({ pa
   await choose();
   await expect(inspector.getByRole("alert")).toHaveText(text("en", "error.unsaved"));
 
+  await foot.open();
   await foot.add("inspector").click();
   await expect(foot.alert).toHaveText(pattern("en", "save.error.network"));
   await page.reload();
@@ -104,7 +105,7 @@ test("what is left out says so offline, and works once it is added", async ({ pa
   await server.comeBack();
   await foot.add("inspector").click();
   await isSaved(page, "en", built(), ["en", "inspector"]);
-  await expect(foot.remove).toBeFocused();
+  await expect(foot.menu).toBeFocused();
   await server.goDown();
   await choose();
   await expect(inspector.getByRole("status")).toHaveText(pattern("en", "inspect.healthy"));
@@ -119,7 +120,7 @@ test("the button says the size, the line how it goes, and that it is whole",
     await page.goto(`${server.origin}/${languages[lang].path}`);
     const foot = footOf(page, lang);
     const mb = (bytes / 1e6).toFixed(1);
-    await expect(foot.save).toHaveText(text(lang, "save.button.none", { mb }));
+    await expect(foot.save).toHaveAccessibleDescription(`${mb} MB`);
     await foot.save.click();
     await expect(foot.status("save.progress")).toBeVisible();
     await expect(foot.stop).toBeFocused();
@@ -128,7 +129,7 @@ test("the button says the size, the line how it goes, and that it is whole",
     await expect(foot.remove).toBeHidden();
     held.letGo();
     await isSaved(page, lang, build);
-    await expect(foot.remove).toBeFocused();
+    await expect(foot.menu).toBeFocused();
     const asked = new Set(server.requests.map((path) => path.replace(/\/$/, "/index.html")));
     const unsaved = /^\/(sw\.js|assets\/runs\/|assets\/klog\.lzma\.)/;
     expect([...asked].filter((path) => !unsaved.test(path)).sort())
@@ -279,6 +280,8 @@ test("two copies on one origin share nothing, not even where one lies in the oth
       .map((name) => name.split(" ")[1]).sort()).toEqual(["/a/", "/a/b/", "/b/"]);
     await page.goto(`${server.origin}/a/`);
     const foot = footOf(page, "th");
+    await expect(foot.menu).toHaveAttribute("aria-expanded", "false");
+    await foot.open();
     await foot.remove.click();
     await expect(foot.status("save.removed")).toBeVisible();
     expect((await registrations(page)).map((url) => new URL(url).pathname).sort())
@@ -349,5 +352,6 @@ test("where the browser has too little room, that is said before anything is fet
     await foot.save.click();
     await expect(foot.alert).toContainText(pattern("en", "save.error.no-room", { room: "1.0" }));
     // An icon may come late; it is none of the course.
-    expect(server.requests.filter((path) => !/icon|part-saver/.test(path))).toEqual([]);
+    expect(server.requests.filter((path) => !/icon|part-(saver|confirmation)/.test(path)))
+      .toEqual([]);
   });

@@ -7,6 +7,7 @@ import { test as fromDisk } from "../support/disk.js";
 import { saveData, test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { save, test as withSaving } from "../support/offline.js";
+import { clearProgress } from "../support/progress-menu.js";
 import { exhaustiveIf } from "../support/tier.js";
 
 const FIRST = "en/on-call-charged-twice.html";
@@ -38,7 +39,7 @@ test("a solved incident is marked in both languages, and is no lesson", async ({
   await page.getByRole("link", { name: text("th", "page.otherLanguage") }).click();
   await expect(cardsOf(page).nth(0)).toHaveAccessibleName(/ solved$/);
   await expect(cardsOf(page).nth(1)).toHaveAccessibleName(/ min next$/);
-  await page.getByRole("button", { name: t("progress.clear") }).click();
+  await clearProgress(page);
   await expect(cardsOf(page).nth(0)).toHaveAccessibleName(/ min next$/);
   await cardsOf(page).first().click();
   await expect(page.getByRole("tabpanel")).toBeVisible();

@@ -9,6 +9,7 @@ import { restoreStorage, storageOf } from "../support/compat.js";
 import { test } from "../support/disk.js";
 import { download } from "../support/download.js";
 import { text } from "../support/messages.js";
+import { loadProgress, progressButton } from "../support/progress-menu.js";
 import { recorded } from "../support/releases.js";
 import { serve } from "../support/server.js";
 
@@ -16,12 +17,7 @@ const t = (key, values) => text("en", key, values);
 const buttonOf = (page, key) => page.getByRole("button", { name: t(key), exact: true });
 const panelOf = (page) => page.getByRole("region", { name: t("progress.file.title") });
 const storedBy = (file) => JSON.parse(recorded(file)[0].text).storage;
-
-async function load(page, name, data) {
-  const chooser = page.waitForEvent("filechooser");
-  await buttonOf(page, "progress.load").click();
-  await (await chooser).setFiles({ name, mimeType: "text/plain", buffer: Buffer.from(data) });
-}
+const save = async (page) => download(await progressButton(page, "progress.save"));
 
 let site;
 test.beforeEach(async () => {
@@ -36,11 +32,11 @@ test("one file carries a solved incident to another path, the zip and the single
     await page.goto(`${site.url}en/glossary.html`);
     for (const url of
       [`${site.url}a/b/${incident}`, disk.urlOf(incident), disk.singleURL(`#/${incident}`)]) {
-      const { name, data } = await download(buttonOf(page, "progress.save"));
+      const { name, data } = await save(page);
       await page.evaluate(() => localStorage.clear());
       await page.goto(url);
       await page.getByRole("tabpanel").waitFor();
-      await load(page, name, data);
+      await loadProgress(page, name, data);
       await expect(panelOf(page)).toContainText("10 of 10 incidents solved");
       expect(await storageOf(page)).toEqual({});
       await buttonOf(page, "progress.file.merge").click();
@@ -55,10 +51,12 @@ test("the summary knows the right answers @smoke", async ({ page }) => {
   const answers = { ...quizzes.answers, ...guesses };
   await restoreStorage({ page, site }, { "kaen-log /": JSON.stringify({ answers }) });
   await page.goto(`${site.url}en/glossary.html`);
-  await load(page, "mine.json", (await download(buttonOf(page, "progress.save"))).data);
-  const scores = [...(await panelOf(page).innerText()).matchAll(/right answers: (\d+)/g)];
-  expect(scores.reduce((sum, [, right]) => sum + Number(right), 0))
-    .toBe(Object.keys(answers).length);
+  await loadProgress(page, "mine.json", (await save(page)).data);
+  const count = Object.keys(answers).filter((id) => !id.startsWith("guess#")).length;
+  await expect(panelOf(page)).toContainText(t("progress.file.answers", { right: count, count }));
+  const matches = [...(await panelOf(page).innerText()).matchAll(/(\d+) matched/g)];
+  expect(matches.reduce((sum, [, right]) => sum + Number(right), 0))
+    .toBe(Object.keys(answers).length - count);
 });
 
 test("a file's text stays text, and a bad file changes nothing", async ({ page }) => {
@@ -66,17 +64,35 @@ test("a file's text stays text, and a bad file changes nothing", async ({ page }
   const file = formatFile({ savedAt: new Date(),
     work: { progress: parseProgress(null), elements: { "primer id": markup }, preferences: {} } });
   await page.goto(`${site.url}en/glossary.html`);
-  await load(page, markup, file);
+  await loadProgress(page, markup, file);
   await expect(page.getByRole("heading", { name: markup })).toBeFocused();
   await page.getByText(t("progress.file.scripts", { count: 1 })).click();
   await expect(panelOf(page).locator("pre")).toHaveText(markup);
   expect(await violations(page, ".colophon")).toEqual([]);
 
-  await load(page, markup, file.slice(0, 100));
+  await loadProgress(page, markup, file.slice(0, 100));
   await expect(panelOf(page).getByRole("alert"))
     .toHaveText(t("progress.file.error.damaged", { name: markup }));
   await expect(buttonOf(page, "progress.file.merge")).toHaveCount(0);
   await buttonOf(page, "progress.file.close").click();
   await expect(buttonOf(page, "progress.load")).toBeFocused();
   expect(await storageOf(page)).toEqual({});
+});
+
+test("a name goes into the file, and stays with its owner", async ({ page }) => {
+  const nameField = page.getByLabel(t("progress.name"));
+  await page.goto(`${site.url}en/teach.html`);
+  await progressButton(page, "progress.save");
+  await nameField.fill("<u>สมชาย</u> ใจดี");
+  await page.reload();
+  const { name, data } = await save(page);
+  expect(name).toBe("kaen-log-progress-u-สมชาย-u-ใจดี.json");
+
+  await nameField.fill("");
+  await loadProgress(page, name, data);
+  await expect(page.getByRole("heading", { name: "<u>สมชาย</u> ใจดี" })).toBeFocused();
+  await buttonOf(page, "progress.file.merge").click();
+  await buttonOf(page, "run.reload").click();
+  await expect(buttonOf(page, "progress.menu")).toHaveAttribute("aria-expanded", "false");
+  expect(JSON.parse((await save(page)).data)).not.toHaveProperty("learner");
 });

@@ -6,6 +6,7 @@ import { openChapter } from "../support/chapter.js";
 import { identical, test } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
+import { clearProgress, progressButton } from "../support/progress-menu.js";
 import { changed, gate, serve } from "../support/server.js";
 
 const GUESS = "987654321";
@@ -52,11 +53,11 @@ test("progress survives a reload, in both languages, until it is cleared",
     await choose("play.script");
     await expect(script).not.toHaveValue(initial);
 
-    await chapter.clear.click();
+    await clearProgress(page, "th");
     const footer = page.getByRole("contentinfo");
     await expect(footer.getByText(text("th", "progress.cleared"))).toBeVisible();
     await expect(footer).toContainText(text("th", "progress.stored"));
-    await expect(chapter.clear).toBeFocused();
+    await expect(await progressButton(page, "progress.clear", "th")).toBeFocused();
     await expectBlank(chapter);
     await expect(script).toHaveValue(initial);
     await page.reload();
@@ -72,7 +73,7 @@ test("clearing cancels a guess that is being checked", async ({ page, site }) =>
   const [first, second] = [chapter.predict(0), chapter.predict(1)];
   await first.guess.fill(GUESS);
   await first.run.click();
-  await chapter.clear.click();
+  await clearProgress(page);
   await expectBlank(chapter);
   wasm.letGo();
   await second.guess.fill(GUESS);
@@ -88,7 +89,7 @@ test("clearing in one tab clears the others for good", async ({ page, site, cont
   await work(chapter, "en");
   const other = await openChapter({ page: await context.newPage(), site }, "th");
   await expectWork(other, "th");
-  await chapter.clear.click();
+  await clearProgress(page);
   await expectBlank(other);
   await other.quiz(1).radios.first().check();
   await other.quiz(1).check.click();
@@ -120,26 +121,26 @@ test("copies of the site below /a/ and /a/b/ share nothing", async ({ page }) =>
     expect(await page.evaluate(() => Object.keys(localStorage))).toEqual(["kaen-log /a/"]);
     const inner = await open("a/b/");
     await expectBlank(inner);
-    await inner.clear.click();
+    await clearProgress(page);
     await expectWork(await open("a/"), "en");
   } finally {
     await server.close();
   }
 });
 
-for (const [name, spoil, notice] of [
+for (const [name, spoil, isWarned] of [
   ["is forbidden", () => Object.defineProperty(window, "localStorage", { get() {
     throw new DOMException("denied", "SecurityError");
-  } }), "progress.not-stored"],
+  } }), true],
   ["is full", () => {
     window.Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
     };
-  }, "progress.not-stored"],
+  }, true],
   ["is corrupt", () => {
     if (location.protocol !== "http:") return; // the initial blank page has no storage
     localStorage.setItem("kaen-log /", '{"proved": 7, "answers": []');
-  }, "progress.stored"],
+  }, false],
 ]) {
   test(`everything works where storage ${name}`, async ({ page, site }) => {
     const errors = [];
@@ -147,8 +148,9 @@ for (const [name, spoil, notice] of [
     await page.addInitScript(spoil);
     const chapter = await openChapter({ page, site }, "en");
     await work(chapter, "en");
-    await expect(page.getByRole("contentinfo")).toContainText(text("en", notice));
-    await chapter.clear.click();
+    await expect(page.getByText(text("en", "progress.not-stored")))
+      .toBeVisible({ visible: isWarned });
+    await clearProgress(page);
     await expectBlank(chapter);
     expect(errors).toEqual([]);
   });

@@ -61,7 +61,9 @@ for (const [name, swJS] of [
       await page.goto(`${server.origin}/en/index.html`);
       await expect(page.getByText(text("en", "save.withdrawn"))).toBeInViewport();
       await expect(foot.take).toBeHidden();
-      await page.getByRole("button", { name: text("en", "save.withdrawn.remove") }).click();
+      for (const key of ["save.remove", "save.withdrawn.remove"]) {
+        await page.getByRole("main").getByRole("button", { name: text("en", key) }).click();
+      }
       await expect(page.getByRole("heading", { name: "Another project" })).toBeVisible();
       expect([await registrations(page), await cacheNames(page)]).toEqual([[], []]);
       expect(await page.evaluate(() => localStorage.getItem("kaen-log /"))).not.toBeNull();

@@ -101,6 +101,7 @@ test("remove does not wait for a new version that is on its way", async ({ page,
   server.spoil(/glossary\.html$/, slow.hold);
   await page.goto(`${server.origin}/en/primer.html`);
   await expect.poll(() => server.requests).toContain("/en/glossary.html");
+  await foot.open();
   await foot.remove.click();
   await expect(foot.status("save.removed")).toBeVisible();
   await expect(footOf(other, "en").alert).toBeHidden(); // had it stalled, this tab would say so

@@ -253,6 +253,7 @@ test("a part that is added while a new version waits goes into it", async ({ pag
   server.deploy("/", second);
   await page.reload();
   await expect(foot.take).toBeVisible();
+  await foot.open();
   await foot.add("th").click();
   await expect(page.getByText(MARK)).toBeVisible();
   await isSaved(page, "en", second, ["en", "th"]);

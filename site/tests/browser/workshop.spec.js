@@ -7,6 +7,7 @@ import { violations } from "../support/axe.js";
 import { download } from "../support/download.js";
 import { listen, saveData, test } from "../support/fixture.js";
 import { openLevel, solutionOf } from "../support/level.js";
+import { loadProgress, progressButton } from "../support/progress-menu.js";
 
 const PRODUCE = "en/workshop-produce.html";
 /** One call of a built-in function, which no count of steps interrupts. */
@@ -242,18 +243,31 @@ test("the solution follows two hints, and loses no program", async ({ page, site
   await expect(editor).toHaveValue("# mine\n");
 });
 
+test("deleting a program that was set aside asks first", async ({ page, site }) => {
+  const { button, editor, t } = await openLevel(page, site.url + PRODUCE);
+  const others = page.getByText(t("workshop.others", { count: 1 }));
+  await editor.fill("# mine\n");
+  await button("workshop.reset").click();
+  await others.click();
+  await button("play.others.delete").dblclick();
+  await button("confirm.cancel").click();
+  await expect(button("play.others.delete")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(page.getByText(t("confirm.delete.question"))).toBeFocused();
+  await button("confirm.delete").click();
+  await expect(others).toBeHidden();
+});
+
 test("the program, the last one that held and the tick travel in a progress file",
   async ({ page, site }) => {
     const { button, editor, judge, t } = await openLevel(page, site.url + PRODUCE);
     await judge(solutionOf("produce"), "holds");
     await editor.fill("# later\n");
-    const { name, data } = await download(button("progress.save"));
+    const { name, data } = await download(await progressButton(page, "progress.save"));
     await page.evaluate(() => localStorage.clear());
 
     await page.goto(`${site.url}en/workshop.html`);
-    const chooser = page.waitForEvent("filechooser");
-    await button("progress.load").click();
-    await (await chooser).setFiles({ name, mimeType: "text/plain", buffer: data });
+    await loadProgress(page, name, data);
     await expect(page.getByText(t("progress.file.levels", { done: 1, all: 10 }))).toBeVisible();
     await button("progress.file.merge").click();
     await button("run.reload").click();

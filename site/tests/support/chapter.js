@@ -40,6 +40,5 @@ export function chapterOn(page, lang) {
     },
     /** The sections that have a check mark. */
     verified: page.locator("[data-sections]", { hasText: `✓ ${text(lang, "progress.verified")}` }),
-    clear: button(page, "progress.clear"),
   };
 }

@@ -42,7 +42,13 @@ export function footOf(page, lang) {
   return {
     button, alert: foot.getByRole("alert"),
     save: button("save.button.none"), stop: button("save.button.saving"),
-    remove: button("save.button.saved"), repair: button("save.button.part"),
+    menu: button("save.button.saved"), repair: button("save.button.part"),
+    remove: button("save.remove"),
+    /** Waits until the course is saved, and opens its menu unless that is open. */
+    async open() {
+      const isOpen = await this.menu.getAttribute("aria-expanded") === "true";
+      if (!isOpen) await this.menu.click();
+    },
     add: (part) => button(`save.add.${part}`), take: button("update.use"),
     /** The status line that shows a message. */
     status: (key, values) =>
@@ -84,6 +90,7 @@ export async function isSaved(page, lang, build, parts = [lang]) {
   const foot = footOf(page, lang);
   const { files, bytes } = savedOf(build, parts);
   const size = { files: files.length, bytes };
+  await foot.open();
   await foot.status("save.done", size).or(foot.status("save.done-evictable", size)).waitFor();
   await expect(foot.remove).toBeVisible();
 }

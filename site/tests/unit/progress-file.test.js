@@ -148,11 +148,20 @@ test("the summary counts each page's work, and the pages that this copy lacks", 
     lessons: { done: 1, all: 1 },
     levels: { done: 0, all: 0 },
     incidents: { done: 0, all: 1 },
+    answers: { count: 1, right: 1 },
     unknownPages: 1,
     pages: [{ page, isSolved: true, hasElementWork: true, hints: 2, sawSolution: true, replays: 2,
-      answers: { count: 2, right: 1 }, otherAnswers: { count: 2, right: 1 },
-      texts: ["script 1", "script 2", "@a 1", "@a 2"] }],
+      answers: { count: 1, right: 1 }, guesses: { count: 1, right: 0 },
+      otherAnswers: { count: 1, right: 0 }, texts: ["script 1", "script 2", "@a 1", "@a 2"] }],
   });
+});
+
+test("a wrong guess before a step is listed, and is no wrong answer", () => {
+  const storage = fakeStorage();
+  new Progress("/", "b1", tabOn(storage)).keepAnswer("guess#a", 1);
+  const page = { name: "page", kind: "lesson", rightAnswers: { "guess#a": 0 } };
+  const { answers, pages } = summarize([page], workOf(storage));
+  assert.deepEqual([answers, pages[0].guesses], [{ count: 0, right: 0 }, { count: 1, right: 0 }]);
 });
 
 test("a merge keeps both sides' programs, and the summary shows them", async () => {

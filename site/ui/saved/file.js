@@ -2,23 +2,27 @@
 
 import { checksum } from "../checksum.js";
 import { parseElementKey } from "./course-work.js";
+import { plainName } from "./learner.js";
 import { asObject, isEqual, parseJSON, parseProgress } from "./records.js";
 
 /** @import { CourseWork } from "./course-work.js" */
 
-/** @typedef {{ work: CourseWork, savedAt: Date }} ProgressFile */
+/** @typedef {{ work: CourseWork, savedAt: Date, learner?: string }} ProgressFile */
 /** @typedef {"foreign" | "damaged" | "newer" | "oversized" | "unreadable"} Problem */
 
-export const FILE_NAME = "kaen-log-progress.json";
 const FORMAT = "kaen-log progress";
 const VERSION = 1;
 /** More than a browser's local storage holds, even in Thai. */
 export const MAX_FILE_MB = 20;
 
-/** @param {ProgressFile} file */
-export function formatFile({ work, savedAt }) {
+/**
+ * The name is no part of the work, so a merge never takes it, and release 1.0.0 ignores it.
+ * @param {ProgressFile} file
+ */
+export function formatFile({ work, savedAt, learner = "" }) {
   const sum = checksum(JSON.stringify(work));
-  const file = { format: FORMAT, version: VERSION, savedAt, checksum: sum, work };
+  const file = { format: FORMAT, version: VERSION, learner: plainName(learner) || undefined,
+    savedAt, checksum: sum, work };
   return `${JSON.stringify(file, null, 2)}\n`;
 }
 
@@ -50,10 +54,11 @@ export async function readFile(blob) {
   if (text === null) return { problem: "unreadable" };
   const json = parseJSON(text);
   if (json === null && text.includes(`"${FORMAT}"`)) return { problem: "damaged" };
-  const { format, version, savedAt: time, checksum: sum, work } = asObject(json);
+  const { format, version, learner, savedAt: time, checksum: sum, work } = asObject(json);
   if (format !== FORMAT) return { problem: "foreign" };
   if (typeof version === "number" && version > VERSION) return { problem: "newer" };
   const savedAt = new Date(typeof time === "string" ? time : NaN);
   const hasHeader = version === VERSION && !Number.isNaN(savedAt.getTime());
-  return hasHeader && isIntact(work, sum) ? { work, savedAt } : { problem: "damaged" };
+  if (!hasHeader || !isIntact(work, sum)) return { problem: "damaged" };
+  return { work, savedAt, learner: typeof learner === "string" ? plainName(learner) : "" };
 }

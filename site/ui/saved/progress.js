@@ -1,7 +1,7 @@
 // What a reader has done in one copy of the course: answers, predictions, solved lessons, and the
 // sections that a run reproduced. Two copies on one origin share none of it.
 
-import { elementsPrefix, progressKey } from "./keys.js";
+import { elementsPrefix, preferenceKey, progressKey } from "./keys.js";
 import { parseProgress } from "./records.js";
 import { browserStore } from "./storage.js";
 
@@ -105,12 +105,16 @@ export class Progress {
     this.#clearListeners.push(listener);
   }
 
-  /** Also removes the work in the elements of its pages, but not that of a copy in a subfolder. */
+  /**
+   * Also removes the learner's name, and the work in the elements of its pages, but not that of a
+   * copy in a subfolder.
+   */
   clear() {
     const prefix = elementsPrefix(this.#root);
     for (const key of this.#store.keys(prefix)) {
       if (!key.includes("/", prefix.length)) this.#store.write(key, null);
     }
+    this.#store.write(preferenceKey("learner", this.#root), null);
     this.#store.write(this.#key, null);
     this.hear({ key: this.#key, newValue: null });
   }
