@@ -1,5 +1,6 @@
 // The card with the reader's program: the editor, its tools, and the programs that are set aside.
 
+import { Confirmation } from "../confirmation.js";
 import { CODE, Disclosure, button, notSavedView, scroller } from "../controls.js";
 import { h } from "../dom.js";
 import { copyBox } from "../export.js";
@@ -26,6 +27,7 @@ export class ProgramPanel {
   #opened = "";
   #heldFold;
   #othersFold;
+  #deletion;
 
   /**
    * @param {Translate} t
@@ -40,6 +42,7 @@ export class ProgramPanel {
     this.#hooks = hooks;
     this.#heldFold = new Disclosure(hooks.update);
     this.#othersFold = new Disclosure(hooks.update);
+    this.#deletion = new Confirmation(t, hooks.update);
   }
 
   /**
@@ -97,12 +100,12 @@ export class ProgramPanel {
     const t = this.#t;
     const { others } = this.#draft;
     const title = t("workshop.others", { count: others.length });
-    const forget = (/** @type {string} */ program) => {
-      this.#draft.forget(program);
-      this.#hooks.update();
-    };
-    const offers = () => others.map((program) => this.#offer(title, program,
-      button(t("play.others.delete"), () => forget(program), { class: "tool", isSingle: true })));
+    const offers = () => others.map((program) => [
+      this.#offer(title, program,
+        this.#deletion.trigger(program, t("play.others.delete"), { class: "tool" })),
+      this.#deletion.view(program, { question: t("confirm.delete.question"),
+        answer: t("confirm.delete"), action: () => this.#draft.forget(program) }),
+    ]);
     return others.length > 0 && this.#othersFold.render(title, offers, { class: "other-scripts" });
   }
 
