@@ -6,9 +6,11 @@ import { loadAll } from "../ui/lazy.js";
 import { enableAudit } from "./audit/audit.js";
 import { startPage } from "./course.js";
 import { enableDemoCards } from "./demo-cards.js";
+import { find } from "./dom.js";
 import { enablePictureKey } from "./picture-key.js";
 import { startSearch } from "./search/results.js";
 import { parseFragment } from "./single/address.js";
+import { hasChosenEnglish, offerEnglish } from "./single/language-offer.js";
 import { listenUntil } from "./single/listeners.js";
 import { ScrollHistory, goTo, restorePosition } from "./single/scroll-history.js";
 import { enableWorkshop } from "./workshop.js";
@@ -30,6 +32,8 @@ class Router {
     this.pack = pack;
     /** @private */
     this.engine = engine;
+    /** @private it is in the shell's body, which the first page replaces */
+    this.languageOffer = find(document, "#language-offer");
     /** @private the page that is shown */
     this.page = "";
     /** @private aborted when the page is left */
@@ -92,6 +96,7 @@ class Router {
     listenUntil(this.pageLife.signal); // first, since elements add listeners when they connect
     this.replaceDocument(fresh);
     if (!page.endsWith(".html")) return;
+    offerEnglish(this.languageOffer);
     startPage({
       tools: [[".demos", enableDemoCards], [".marks", enablePictureKey],
         ["klog-audit", enableAudit], ["klog-workshop", enableWorkshop]],
@@ -159,6 +164,7 @@ async function open() {
     return;
   }
   await loadAll();
+  if (!location.hash && hasChosenEnglish()) location.replace("#/en/index.html");
   new Router(pack, textOf("engine")).route();
 }
 
