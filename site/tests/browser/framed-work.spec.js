@@ -6,6 +6,7 @@ import { put, test } from "../support/element.js";
 import { levelOf, solutionOf } from "../support/level.js";
 import { text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
+import { progressButton } from "../support/progress-menu.js";
 
 const EXERCISE = new URLSearchParams({ lang: "en", controls: "send", goal: "expect log-end=1" });
 
@@ -45,10 +46,11 @@ for (const [kind, { path, solve }] of Object.entries(FRAMES)) {
     async ({ page, site, other }) => {
       const frame = await openFrame({ page, site, other }, path);
       const button = (key) => frame.getByRole("button", { name: text("en", key), exact: true });
+      const fileButton = kind === "embed" ? button : (key) => progressButton(frame, key);
       await solve(frame);
       await expect(page).toHaveTitle("solved");
-      const [download] = await Promise.all(
-        [page.waitForEvent("download"), button("progress.save").click()]);
+      const save = await fileButton("progress.save");
+      const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);
 
       await page.goto("about:blank"); // so that the frame opens at its top
       await openFrame({ page, site, other }, path);
@@ -56,7 +58,7 @@ for (const [kind, { path, solve }] of Object.entries(FRAMES)) {
 
       await frame.locator("html").evaluate(() => localStorage.clear());
       await page.reload();
-      await expect(button("progress.load")).toBeVisible();
+      await expect(await fileButton("progress.load")).toBeVisible();
       await expect(page).toHaveTitle("");
       await frame.locator("footer input[type=file]").setInputFiles(await download.path());
       if (kind !== "embed") {
