@@ -58,7 +58,7 @@ export class Confirmation {
       void action();
       close();
     };
-    return h("div", { class: "alert", role: "group", "aria-label": answer },
+    return h("div", { class: "alert row", role: "group", "aria-label": answer },
       h("p", { tabindex: -1, mount: reveal }, question),
       h("p", { class: "row" }, offer, button(answer, confirm, { isSingle: true }),
         button(this.#t("confirm.cancel"), close, { isSingle: true })));
