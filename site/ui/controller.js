@@ -18,6 +18,7 @@ import { withCure } from "./reload.js";
  * @property {(error: unknown) => string | null} [onError] may return a status text, if it shows
  *   the error elsewhere
  * @property {() => Child} [notice] a warning to show after a success
+ * @property {boolean} [isAmbient] it runs by itself and holds no work, so `activity` leaves it out
  */
 
 /** @type {Outcome} of a task that has nothing to report */
@@ -129,7 +130,8 @@ export class Controller {
   async drain() {
     const { t, notice } = this.hooks;
     const { signal } = this.abort = new AbortController();
-    countActivity(1);
+    const weight = this.hooks.isAmbient ? 0 : 1;
+    countActivity(weight);
     while (this.next && !signal.aborted) {
       const { task, resolve } = this.next;
       this.next = null;
@@ -145,7 +147,7 @@ export class Controller {
       }
     }
     if (!signal.aborted) this.abort = null;
-    countActivity(-1);
+    countActivity(-weight);
     this.hooks.onChange(); // isBusy has changed
   }
 

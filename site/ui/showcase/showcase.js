@@ -44,6 +44,7 @@ export class Showcase {
     } });
     const actions = new Actions({ controls: ["run"], menus: [] }, session, player);
     const startAgain = () => void this.#startAgain();
+    context.controller.hooks.isAmbient = true; // or it would hide the footer's offer of an update
     this.#context = context;
     this.#player = player;
     this.#session = session;
