@@ -51,6 +51,7 @@ test("the script of another tab is offered, and switching keeps both",
       await expect(first.script).toHaveValue(script);
     }
     await first.button("play.others.delete").click();
+    await first.button("confirm.delete").click();
     await expect(others).toHaveCount(0);
   });
 

@@ -1,5 +1,6 @@
 // The saved script that a playground opens with, and the offers to open the reader's other ones.
 
+import { Confirmation } from "../confirmation.js";
 import { CODE, Disclosure, button, scroller } from "../controls.js";
 import { h } from "../dom.js";
 import { withSetup } from "../session/draft.js";
@@ -14,6 +15,7 @@ export class SavedScripts {
   /** It opened with the reader's saved script, and has not been reset since. */
   #isResumed;
   #othersPanel;
+  #deletion;
   #onSwitch = () => {};
 
   /** @param {Uses<"t" | "context" | "source" | "work">} parts */
@@ -25,6 +27,7 @@ export class SavedScripts {
     this.#earlier = saved.earlier;
     this.#isResumed = this.opening !== source.script;
     this.#othersPanel = new Disclosure(context.update);
+    this.#deletion = new Confirmation(parts.t, context.update);
   }
 
   /** @param {() => void} listener called before the reader switches to another script */
@@ -71,7 +74,7 @@ export class SavedScripts {
 
   /** @param {ScriptSession} session */
   #othersView(session) {
-    const { t, context, work: { script: saved } } = this.#parts;
+    const { t, work: { script: saved } } = this.#parts;
     const others = saved.others.filter((script) => script !== saved.text);
     if (others.length === 0) return null;
     const swap = (/** @type {string} */ script) => {
@@ -81,16 +84,14 @@ export class SavedScripts {
       saved.removeOther(script);
       if (replaced !== null) saved.addOther(replaced);
     };
-    const remove = (/** @type {string} */ script) => {
-      saved.removeOther(script);
-      context.update();
-    };
     const title = t("play.others", { count: others.length });
     const items = () => others.map((script) => [
       scroller(title, h("pre", CODE, script)),
       h("p", { class: "row" },
         button(t("play.others.open"), () => swap(script), { isSingle: true }),
-        button(t("play.others.delete"), () => remove(script), { class: "tool", isSingle: true })),
+        this.#deletion.trigger(script, t("play.others.delete"), { class: "tool" })),
+      this.#deletion.view(script, { question: t("confirm.delete.question"),
+        answer: t("confirm.delete"), action: () => saved.removeOther(script) }),
     ]);
     return this.#othersPanel.render(title, items, { class: "other-scripts" });
   }
