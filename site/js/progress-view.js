@@ -39,8 +39,10 @@ export function showProgress(footer, page) {
     });
   }
   for (const golden of /** @type {KlogPlaygroundElement[]} */ (all("[data-scenario]"))) {
-    golden.addEventListener("klog-result", ({ detail: { state } }) => {
-      if (state !== "same" && state !== "differs") return; // another script says nothing about it
+    golden.addEventListener("klog-result", ({ detail: { state, script } }) => {
+      const isWhatIf = golden.dataset.whatIfs && script !== golden.getAttribute("script");
+      // Any difference takes the mark away, and only the scenario itself earns it.
+      if (state !== "differs" && (state !== "same" || isWhatIf)) return;
       progress.prove(`scenario#${golden.dataset.scenario}`, state === "same");
     });
   }
