@@ -46,7 +46,7 @@ export async function firstEvidence(browser, url) {
 export async function replayTimes(page) {
   const button = (/** @type {string} */ key) =>
     page.getByRole("button", { name: text("en", key), exact: true });
-  await button("incident.replay").waitFor();
+  await button("incident.test").waitFor();
   const times = [];
   for (const change of await page.locator(".changes select").all()) {
     const { current, values } = await change.evaluate((/** @type {HTMLSelectElement} */ menu) =>
@@ -54,7 +54,7 @@ export async function replayTimes(page) {
     for (const value of values.filter((each) => each !== current)) {
       // A plain string would also match an option's label, and some labels are small numbers.
       await change.selectOption({ value });
-      const { ms, isSolved } = await timeReplay(button("incident.replay"));
+      const { ms, isSolved } = await timeReplay(button("incident.test"));
       times.push(ms);
       if (isSolved) await button("incident.try-another").click();
     }
@@ -64,7 +64,7 @@ export async function replayTimes(page) {
 }
 
 /**
- * Presses Replay, and waits for the frame that shows its result. The page may refuse a selection
+ * Tests a fix, and waits for the frame that shows its result. The page may refuse a selection
  * without any event, and Playwright does not limit the time of an evaluation.
  * @param {Locator} button
  */

@@ -12,7 +12,7 @@ async function solve(page) {
   const play = playgroundOf(page.locator("klog-playground"));
   await page.getByRole("tabpanel").waitFor();
   await page.getByRole("combobox", { name: "max.poll.records" }).selectOption({ label: "10" });
-  await play.button("incident.replay").click();
+  await play.button("incident.test").click();
   await play.open("incident.script");
   await expect(page.getByRole("group", { name: play.t("play.script"), exact: true }))
     .toContainText("max.poll.records=10");

@@ -10,7 +10,7 @@ import { violations } from "../support/axe.js";
 import { dist } from "../support/dist.js";
 import { bytesOf, fileOf, folder, pageOf } from "../support/element.js";
 import { test } from "../support/fixture.js";
-import { EXAMPLE } from "../support/incident.js";
+import { EXAMPLE, testButtonOf } from "../support/incident.js";
 import { pages } from "../support/pages.js";
 import { openLesson, playgroundOf, serveLesson } from "../support/playground.js";
 import { exhaustiveIf } from "../support/tier.js";
@@ -28,7 +28,7 @@ const expectSolved = (play) => expect(resultOf(play)).toContainText(play.t("inci
 
 async function replayWith(play, change, label) {
   await changeOf(play, change).selectOption({ label });
-  await play.button("incident.replay").click();
+  await testButtonOf(play.element).click();
 }
 
 async function solve(play) {
@@ -49,7 +49,8 @@ test("a wrong change explains nothing, and a fix brings the debrief", async ({ p
 
   await replayWith(play, "linger.ms", "0");
   await expect(resultOf(play)).toContainText(play.t("incident.not-solved"));
-  await expect(resultOf(play)).toContainText(play.t("incident.compared"));
+  await expect(resultOf(play)).toContainText("Slowest ack, at its highest");
+  await expect(play.status).toHaveText(play.t("incident.shown.after"));
   await expect(page.getByRole("group", { name: "Playground" })).toHaveCount(0);
   await expect(page.getByText(/in the original|dashed: the original/).first()).toBeVisible();
   await expect(play.element.getByText(/your fix/)).toHaveCount(0);
@@ -60,6 +61,7 @@ test("a wrong change explains nothing, and a fix brings the debrief", async ({ p
   expect(await violations(page, "klog-playground")).toEqual([]);
   await play.button("incident.run.original").click();
   await expect(page.getByText("Original, 12:00:50")).toBeVisible();
+  await expect(play.status).toHaveText(play.t("incident.shown.before"));
   await timeOf(play).press("Home");
   await expect(page.getByRole("img", { name: "Missed" })).toHaveCount(0);
 
@@ -75,6 +77,30 @@ test("a wrong change explains nothing, and a fix brings the debrief", async ({ p
   await expectTime(play, "12:00:25");
   await play.button("incident.resume").click();
   await expectSolved(play);
+});
+
+test("an author's Run shows no red for a fix that is untested", async ({ page, site }) => {
+  const play = await openLesson({ page, site }, EXAMPLE);
+  const missed = page.getByRole("img", { name: "Missed" }).first();
+  const colourOf = (locator) => locator.evaluate((node) => getComputedStyle(node).color);
+  await timeOf(play).press("End");
+  const grey = await colourOf(page.getByText("at 12:00:50"));
+  expect(await colourOf(missed)).not.toBe(grey);
+  await changeOf(play, "Mailers").selectOption({ label: "2" });
+  await expect(play.button("run.run")).toBeVisible();
+  await expect(play.status).toHaveText(play.t("incident.shown.untested"));
+  expect(await colourOf(missed)).toBe(grey);
+});
+
+test("Replay and the changes stay in place when the first run appears", async ({ page, site }) => {
+  const play = await openLesson({ page, site }, EXAMPLE.replace('loading="lazy"', ""));
+  const places = async () => [await play.button("incident.replay").boundingBox(),
+    await changeOf(play, "Mailers").boundingBox()];
+  await expect(page.getByRole("list", { name: "Your goal" })).toContainText("more than 12 s");
+  const before = await places();
+  await play.button("play.start").click();
+  await expectTime(play, "12:00:25");
+  expect(await places()).toEqual(before);
 });
 
 test("work survives a reload and a new language, until reset()", async ({ page, site }) => {
@@ -102,6 +128,7 @@ test("at 320 px nothing overflows, and the result comes into view", async ({ pag
   const play = await openLesson({ page, site }, EXAMPLE.replace('loading="lazy"', ""));
   await play.button("play.start").click();
   await expectTime(play, "12:00:25");
+  await expect(play.button("incident.replay")).toBeInViewport({ ratio: 1 });
   await replayWith(play, "linger.ms", "0");
   await expect(resultOf(play)).toBeFocused();
   await expect(resultOf(play)).toBeInViewport({ ratio: 1 });
@@ -154,7 +181,6 @@ test("the limit shows from the start, and a change too many is kept", async ({ p
   const play = await openLesson({ page, site }, EXAMPLE.replace('changes="2"', 'changes="1"'));
   await expect(page.getByText(play.t("incident.limit", { max: 1 }))).toBeVisible();
   await expect(changeOf(play, "linger.ms")).toHaveAccessibleDescription(/fill a batch/);
-  await expectTime(play, "12:00:25"); // Replay moves down when the incident appears
   await changeOf(play, "Mailers").selectOption({ label: "2" });
   await replayWith(play, "linger.ms", "0");
   await expect(page.getByText(play.t("incident.limit.exceeded", { count: 2, max: 1, extra: 1 })))
@@ -199,9 +225,9 @@ test("the course's incident plays before the engine has loaded", async ({ page, 
   await page.getByRole("tab", { name: "Groups" }).click();
   await expect(page.getByRole("tabpanel")).toContainText("billing");
   await page.getByRole("combobox", { name: play.t("player.speed") }).selectOption("30");
-  await play.button("run.run").click();
+  await play.button("player.play").click();
   await expect(timeOf(play)).toHaveValue(await timeOf(play).getAttribute("max"));
-  await expect(play.button("run.run")).toBeVisible();
+  await expect(play.button("player.play")).toBeVisible();
   expect(await violations(page)).toEqual([]);
 });
 

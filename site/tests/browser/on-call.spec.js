@@ -17,12 +17,26 @@ const cardsOf = (page, lang = "en") =>
   page.getByRole("navigation", { name: text(lang, "page.on-call.list") }).getByRole("link");
 const lessonLink = (page) => page.getByRole("link", { name: /^Lesson:/ });
 
+/** Expects an element to be in the window, with nothing over its middle. */
+async function expectUncovered(locator) {
+  await expect(locator).toBeInViewport({ ratio: 0.99 });
+  await expect.poll(() => locator.evaluate((node) => {
+    const { x, y, width, height } = node.getBoundingClientRect();
+    return node.contains(node.getRootNode().elementFromPoint(x + width / 2, y + height / 2));
+  })).toBe(true);
+}
+
+async function pressInView(locator) {
+  await expectUncovered(locator);
+  await locator.click();
+}
+
 /** Solves the first incident, whose page is open. */
 async function solve(page) {
   await expect(page.getByRole("tabpanel")).toBeVisible();
   await expect(lessonLink(page)).toHaveCount(0);
   await page.getByRole("combobox", { name: "max.poll.records" }).selectOption({ label: "10" });
-  await page.getByRole("button", { name: t("incident.replay"), exact: true }).click();
+  await page.getByRole("button", { name: t("incident.test"), exact: true }).click();
   await expect(lessonLink(page)).toBeVisible();
 }
 
@@ -70,6 +84,45 @@ for (const width of [1366, 390]) {
   });
 }
 
+for (const [width, height] of [[1366, 768], [390, 664], [320, 568]]) {
+  test(`at ${width} px, what is in view leads to the next incident`, async ({ page, site }) => {
+    const button = (key, values) => page.getByRole("button", { name: t(key, values), exact: true });
+    const menu = page.getByRole("combobox", { name: "max.poll.records" });
+    const goals = page.getByRole("list", { name: t("incident.goals") });
+    await page.setViewportSize({ width, height });
+    await page.goto(site.url + FIRST);
+    await page.getByRole("tabpanel").waitFor();
+    await expectUncovered(button("incident.test"));
+    if (width < 900) await pressInView(button("incident.to-evidence"));
+    await expectUncovered(page.getByRole("tab").first());
+    await pressInView(button("incident.limit", { max: 2 }));
+    await expectUncovered(menu);
+    await menu.selectOption({ label: "10" });
+    await expectUncovered(page.getByText(t("incident.shown.untested")));
+    await pressInView(button("incident.test"));
+
+    await expectUncovered(page.getByText(t("incident.solved"), { exact: true }));
+    await expectUncovered(goals.getByRole("listitem").last());
+    await expect(goals.getByRole("img", { name: t("incident.goal.met"), exact: true }))
+      .toHaveCount(4);
+    await expect(page.getByText(t("incident.alert"), { exact: true })).toHaveCount(0);
+    await expectUncovered(page.locator("klog-playground a.onward"));
+  });
+}
+
+test("the bar never covers what the keyboard has reached", async ({ page, site }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(site.url + FIRST);
+  await page.getByRole("tabpanel").focus();
+  await page.keyboard.press("Tab"); // the table of values
+  await page.keyboard.press("Tab"); // the hint
+  for (const menu of await page.locator(".changes select").all()) {
+    await page.keyboard.press("Tab");
+    await expect(menu).toBeFocused();
+    await expectUncovered(menu);
+  }
+});
+
 test("paper has the evidence, and no hint or cause", async ({ page, site }) => {
   await saveData(page);
   await page.goto(site.url + FIRST);
@@ -78,6 +131,8 @@ test("paper has the evidence, and no hint or cause", async ({ page, site }) => {
   await page.emulateMedia({ media: "print" });
   await page.evaluate(() => window.dispatchEvent(new Event("beforeprint")));
   await expect(groups).toContainText("billing");
+  await expect(page.getByText(t("incident.limit", { max: 2 }))).toBeVisible();
+  await expect(page.getByText(t("incident.test"))).toBeHidden();
   await expect(page.locator(".spoiler:not([open])")).toHaveCount(3);
   await expect(lessonLink(page)).toHaveCount(0);
 });

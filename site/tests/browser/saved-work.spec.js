@@ -100,7 +100,7 @@ test("a page of the course in an iframe posts its results", async ({ page, site 
   await page.goto(`${site.url}teacher.html`);
   const frame = page.frameLocator("iframe");
   await frame.getByRole("combobox", { name: "max.poll.records" }).selectOption({ label: "10" });
-  await playgroundOf(frame.locator("klog-playground")).button("incident.replay").click();
+  await playgroundOf(frame.locator("klog-playground")).button("incident.test").click();
   const about = { page: "on-call-charged-twice", id: "charged-twice",
     lesson: expect.objectContaining({ replays: 1 }) };
   await expect.poll(() => page.evaluate(() => window.heard)).toEqual([

@@ -1,6 +1,7 @@
 // What the browser tests of the releases' records share with the tests that write those records.
 
 import { unfold } from "./chapter.js";
+import { testButtonOf } from "./incident.js";
 import { text } from "./messages.js";
 import { pagesWith } from "./pages.js";
 import { openLesson, playgroundOf } from "./playground.js";
@@ -105,5 +106,5 @@ export async function replayWith(element, changes) {
   for (const { label, to } of changes) {
     await element.getByRole("combobox", { name: label, exact: true }).selectOption({ label: to });
   }
-  await playgroundOf(element).button("incident.replay").click();
+  await testButtonOf(element).click();
 }

@@ -1,7 +1,16 @@
-// The incident that the manual shows to authors.
+// The incident that the manual shows to authors, and the button that tests a fix.
 
 import { readFileSync } from "node:fs";
+
+import { text } from "./messages.js";
 
 const manual = readFileSync(new URL("../../docs/exercises.md", import.meta.url), "utf8");
 
 export const EXAMPLE = /^## Incidents\n[^]*?```html\n([^]*?)```/m.exec(manual)[1];
+
+/**
+ * The course and an author's page have different labels for it.
+ * @param {import("@playwright/test").Locator} element
+ */
+export const testButtonOf = (element) => element.getByRole("button",
+  { name: new RegExp(`^(${text("en", "incident.test")}|${text("en", "incident.replay")})$`) });

@@ -50,6 +50,21 @@ test("a selection over the limit is kept, but not replayed", async () => {
   assert.deepEqual([attempt.chosen.length, attempt.replays, asked], [3, 0, []]);
 });
 
+test("the shown run is from before or after the selected changes", async () => {
+  const { attempt, session, replay } = visit(fakeStorage());
+  await session.open();
+  assert.equal(session.timing, null);
+  attempt.select([attempt.changes[0].choices[1]]);
+  assert.equal(session.timing, "untested");
+  await replay("b");
+  assert.equal(session.timing, "after");
+  session.show(session.original);
+  assert.equal(session.timing, "before");
+  session.show(session.lastReplay.answer);
+  attempt.putAllBack();
+  assert.equal(session.timing, "untested");
+});
+
 test("a change is needless only if the goal is met without it", async () => {
   for (const [fix, goal, kind, choices] of [
     ["ab", /ab/, "none", ""],

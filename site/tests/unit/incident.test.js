@@ -8,7 +8,7 @@ import { incidentChildrenOf } from "../../embed/frame-incident.js";
 import { h } from "../../ui/dom.js";
 import { elementCode, frameCode } from "../../ui/embed-this/code.js";
 import { Attempt } from "../../ui/incident/attempt.js";
-import { changedGoals, pointAt } from "../../ui/incident/goals.js";
+import { pointAt, unplayedGoals } from "../../ui/incident/goals.js";
 import {
   checkRequest, hasEdit, incidentMistake, readIncident, replayRequest,
 } from "../../ui/incident/markup.js";
@@ -199,15 +199,10 @@ test("a goal never shows a point after the playhead", () => {
     ["open", "met", "met", "missed"]);
 });
 
-test("a failed replay names the goals that flipped, and the misses that moved", () => {
-  const goalsOf = (...ends) => ends.map((end, label) => {
-    const [state, value] = end.split(" ");
-    return { label, points: [{ timeMs: 1, state: "open" }, { timeMs: 2, state, text: value }] };
-  });
-  const original = goalsOf("missed 9", "met 0", "missed 9", "missed 9", "met 1");
-  const replayed = goalsOf("met 0", "missed 4", "missed 5", "missed 9", "met 2");
-  assert.deepEqual(changedGoals(original, replayed).map(Object.values),
-    [["now-met", 0, "9 → 0"], ["now-missed", 1, "0 → 4"], ["still-missed", 2, "9 → 5"]]);
+test("before the first run, the goals have their labels and no state", () => {
+  const goal = "# A note\n  expect lag=0 # No lag, at #1.\n\nexpect failed-count=0  #None fails.";
+  assert.deepEqual(unplayedGoals(goal),
+    [{ label: "No lag, at #1.", points: [] }, { label: "None fails.", points: [] }]);
 });
 
 test("two replays take turns, and report their progress", async () => {

@@ -1,9 +1,8 @@
-// The list of what the reader can change.
+// The list of what the reader can change, under the hints.
 
-import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/shapes.js";
-import { overLimitText } from "./choice-text.js";
+import { BULB } from "./icons.js";
 import { hasEdit, labelText } from "./markup.js";
 
 /** @import { Child } from "../dom.js" */
@@ -52,35 +51,14 @@ function changeView({ t, attempt, context }, change) {
       options));
 }
 
-/** @type {(parts: Uses) => Child} */
-function limitView({ t, attempt: { chosen: { length: count }, maxChanges: max } }) {
-  return max < Infinity && h("span", { "class": "changes-limit", "aria-live": "polite" },
-    t(count > 0 ? "incident.limit.used" : "incident.limit", { count, max }));
-}
-
-/** @type {(parts: Uses) => Child} */
+/** @type {(parts: Uses & Pick<Parts, "hints">) => Child} */
 export function changesView(parts) {
-  const { t, attempt, context } = parts;
-  const putBack = () => {
-    attempt.putAllBack();
-    // The button is about to go, and must not take the focus with it.
-    /** @type {HTMLElement | null | undefined} */
-    const title = context.host.shadowRoot?.querySelector(".changes-head > b");
-    title?.focus();
-    context.update();
-  };
-  const names = attempt.changesMadeBy(attempt.displaced).map(({ change }) => change.label.text);
-  const classes = attempt.isOverLimit ? "card changes is-over-limit" : "card changes";
-  return h("div", { class: classes, part: "controls" },
+  const { t, attempt, hints } = parts;
+  return h("div", { class: "card changes", part: "controls" },
     h("div", { class: "changes-head" },
       h("b", { tabindex: -1 }, t("incident.changes")),
-      limitView(parts),
-      attempt.chosen.length > 0
-        && button([icon("undo", 16), t("incident.put-back")], putBack, { class: "tool" })),
-    h("p", { class: "changes-question" }, t("incident.question")),
+      hints.buttonView(BULB)),
+    h("div", { class: "help", part: "help" }, hints.view()),
     h("ul", { "aria-label": t("incident.changes") },
-      attempt.changes.map((change) => changeView(parts, change))),
-    h("p", { "class": "changes-note", "aria-live": "polite", "tabindex": -1 },
-      names.length > 0 && `${t("incident.displaced", { names: names.join(", ") })} `,
-      attempt.isOverLimit && overLimitText(t, attempt)));
+      attempt.changes.map((change) => changeView(parts, change))));
 }

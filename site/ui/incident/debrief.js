@@ -7,7 +7,6 @@ import { shareLink } from "../share-link.js";
 import { asWritten } from "../source/writing.js";
 import { icon } from "../stage/shapes.js";
 import { quotedNames, storedChoiceText } from "./choice-text.js";
-import { comparisonView } from "./goals.js";
 import { labelText } from "./markup.js";
 
 /** @import { Disclosure } from "../controls.js" */
@@ -19,9 +18,9 @@ import { labelText } from "./markup.js";
 /**
  * Says whether a replay has solved the incident, and what the reader had changed for it. Without a
  * replay, an earlier fix has solved it.
- * @type {(parts: Pick<Parts, "t" | "attempt" | "session">) => Child}
+ * @type {(parts: Pick<Parts, "t" | "attempt" | "session" | "effect">) => Child}
  */
-export function resultView({ t, attempt, session }) {
+export function resultView({ t, attempt, session, effect }) {
   const { isSolved, lastReplay } = session;
   const changes = attempt.changesMadeBy(lastReplay?.chosen ?? []).map(({ change, from, to }) => {
     const values = { label: labelText(change.label), from: from.label.text, to: to.label.text };
@@ -31,7 +30,7 @@ export function resultView({ t, attempt, session }) {
     icon(isSolved ? "ok" : "cross", 24),
     h("div", null, h("b", null, t(isSolved ? "incident.solved" : "incident.not-solved")),
       lastReplay ? changes : h("p", null, t("incident.earlier")),
-      !isSolved && comparisonView(t, session)));
+      !isSolved && h("div", { class: "effect" }, effect().map((line) => h("p", null, line)))));
 }
 
 /**

@@ -21,56 +21,37 @@ export const pointAt = ({ points }, ms) =>
   points.findLast(({ timeMs }) => timeMs <= ms) ?? { state: "open", text: "" };
 
 /**
+ * Returns the goals that stand in for the engine's until the first run, so that nothing moves then.
+ * @type {(goal: string) => IncidentGoal[]}
+ */
+export const unplayedGoals = (goal) => [...goal.matchAll(/^\s*expect .*?\s#\s*(.*)/gm)]
+  .map(([, label = ""]) => ({ label, points: [] }));
+
+/**
  * @param {Translate} t
  * @param {IncidentSession} session
- * @param {ClockPlayhead} clock
- * @param {number | null} clockMs the time of day at the start
+ * @param {ClockPlayhead | null} clock
+ * @param {{ goal: string, clockMs: number | null }} written clockMs is the time of day at the start
  */
-export function goalsView(t, { shown, original, lastReplay, isSolved }, clock, clockMs) {
-  if (!shown?.incident) return null;
-  const time = timeText(clock.nowMs - clock.recording.startMs, clockMs);
+export function goalsView(t, { shown, original, lastReplay, isSolved }, clock, written) {
+  const time = clock && timeText(clock.nowMs - clock.recording.startMs, written.clockMs);
   const run = t(shown !== original ? "incident.run.replay" : "incident.run.original");
   const moment = lastReplay ? `${run}, ${time}` : t("incident.at", { time });
-  const items = shown.incident.goals.map((goal) => {
-    const { state, text } = pointAt(goal, clock.nowMs);
+  const isCompared = shown !== original && clock?.isAtEnd;
+  const items = (shown?.incident?.goals ?? unplayedGoals(written.goal)).map((goal, i) => {
+    const { state, text } = pointAt(goal, clock?.nowMs ?? 0);
+    const earlier = pointAt(original?.incident?.goals[i] ?? goal, Infinity).text;
+    const value = isCompared && earlier !== text
+      ? [earlier, text].map((each) => each.replaceAll(" ", "\u00A0")).join(" → ") : text;
     return h("li", { "data-state": state },
       h("span", { "role": "img", "aria-label": t(`incident.goal.${state}`) },
         icon(ICONS[state], 16)),
       h("span", { dir: "auto" }, goal.label), " ",
-      h("b", null, text && `(${text})`));
+      h("b", null, value && `(${value})`));
   });
   return [
     h("p", null, h(isSolved ? "small" : "b", null, t("incident.goals")), " ",
-      h("small", null, moment)),
+      h("small", null, time && moment)),
     h("ul", { "aria-label": t("incident.goals") }, items),
   ];
-}
-
-/**
- * Returns the goals that end differently in a replay, apart from those that both runs meet.
- * @param {IncidentGoal[]} original
- * @param {IncidentGoal[]} replayed
- */
-export const changedGoals = (original, replayed) => replayed.flatMap((goal, i) => {
-  const from = pointAt(original[i] ?? goal, Infinity);
-  const to = pointAt(goal, Infinity);
-  const hasFlipped = from.state !== to.state;
-  if (!hasFlipped && (to.state === "met" || from.text === to.text)) return [];
-  const kind = hasFlipped ? `now-${to.state}` : "still-missed";
-  return [{ kind, label: goal.label, values: `${from.text} → ${to.text}` }];
-});
-
-/**
- * Says what a failed replay has changed.
- * @param {Translate} t
- * @param {IncidentSession} session
- */
-export function comparisonView(t, { original, lastReplay }) {
-  if (!original?.incident || !lastReplay?.answer.incident) return null;
-  const lines = changedGoals(original.incident.goals, lastReplay.answer.incident.goals)
-    .map(({ kind, label, values }) => h("p", null,
-      t(`incident.compared.${kind}`), " ", h("bdi", null, label), " ",
-      h("span", null, `(${values})`)));
-  return h("div", { class: "comparison" }, h("b", null, t("incident.compared")),
-    lines.length > 0 ? lines : h("p", null, t("incident.compared.same")));
 }

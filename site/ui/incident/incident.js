@@ -13,6 +13,7 @@ import { NO_STEPS } from "../present/walks.js";
 import { ElementWork, addressOf } from "../saved/element-work.js";
 import { markupOf } from "../source/markup.js";
 import { Attempt } from "./attempt.js";
+import { describeEffect } from "./effect.js";
 import { goalsView } from "./goals.js";
 import { IncidentLayout } from "./layout.js";
 import { incidentMistake, labelText, readIncident } from "./markup.js";
@@ -21,16 +22,28 @@ import { RunBar } from "./run-bar.js";
 import { IncidentSession } from "./session.js";
 
 /** @import { Source } from "../source/source.js" */
-/** @import { Call, Context, RecordedRun, View } from "../types.js" */
+/** @import { Call, Context, RecordedRun, Translate, View } from "../types.js" */
 /** @import { IncidentSource } from "./markup.js" */
 
 /** These are part of the key under which an incident without an id is saved. */
 const SAVED_AS = { controls: [], views: ["cluster", "evidence"] };
 
+/** An author's element keeps its released labels, because the author's text may quote them. */
+const COURSE_LABELS = new Map([
+  ["incident.replay", "incident.test"],
+  ["incident.run.replay", "incident.run.fix"],
+  ["run.run", "player.play"],
+]);
+
+/** @type {(t: Translate) => Translate} */
+const withCourseLabels = (t) => (key, values) => t(COURSE_LABELS.get(key) ?? key, values);
+
 /** @implements {View} */
 export class Incident {
+  #t;
   #context;
   #source;
+  #firstCharts;
   #attempt;
   #hints;
   /** @type {IncidentSession} */
@@ -39,6 +52,8 @@ export class Incident {
   #pacer;
   #evidence;
   #layout;
+  /** @type {string[]} what the last replay has changed in the run */
+  #effect = [];
   /** @type {() => void} */
   #reportLesson;
 
@@ -49,7 +64,7 @@ export class Incident {
    */
   constructor(context, source) {
     const { host, course } = context;
-    const t = translator(context.lang);
+    const t = course ? withCourseLabels(translator(context.lang)) : translator(context.lang);
     const element = markupOf(host);
     const mistake = incidentMistake(t, element, source);
     if (mistake) throw klogError("usage", mistake.message, {}, mistake.attribute);
@@ -64,17 +79,20 @@ export class Incident {
       onShow: (run, atMs) => this.#show(run, atMs) });
 
     const player = new Player(t, { onMove: context.update });
-    const runBar = new RunBar(player, clockMs, () => session.shown?.incident?.alertMs);
+    const runBar = new RunBar(player, clockMs,
+      () => session.shown === session.original ? session.original?.incident?.alertMs : undefined);
     const { pacer } = runBar;
     const evidence = new Evidence(player, pacer, { firstCharts, clockMs });
     const goals = new Surface({ class: "goals", part: "goal" },
-      () => pacer.clock && goalsView(t, session, pacer.clock, clockMs));
+      () => goalsView(t, session, pacer.clock, { goal: source.goal, clockMs }));
     player.equip({ pacer, picture: new OperatorOverview(t, () => player.surfaces.stage.draw()) });
     player.follow(goals);
     pacer.drawWhileRunning({ input: secondOf, draw: () => goals.draw() });
 
+    this.#t = t;
     this.#context = context;
     this.#source = source;
+    this.#firstCharts = firstCharts;
     this.#attempt = attempt;
     this.#hints = hints;
     this.#session = session;
@@ -82,7 +100,7 @@ export class Incident {
     this.#pacer = pacer;
     this.#evidence = evidence;
     this.#layout = new IncidentLayout({ t, context, source, markup, work, attempt, session, hints,
-      player, runBar, evidence, goals });
+      player, runBar, evidence, goals, effect: () => this.#effect });
     this.#reportLesson = lessonReporter(context.emit, () => this.#lessonResult());
   }
 
@@ -140,6 +158,12 @@ export class Incident {
       const before = run === original ? null : new Recording(original.story, original.steps);
       this.#evidence.setIncident({ alertMs: run.incident?.alertMs ?? null, before });
       this.#player.load(run.story, { steps: run.steps, icons: this.#source.icons });
+      if (before) {
+        this.#effect = describeEffect(this.#t,
+          { goals: original.incident?.goals ?? [], recording: before },
+          { goals: run.incident?.goals ?? [], recording: this.#player.playhead.recording },
+          this.#firstCharts);
+      }
     }
     if (atMs !== undefined) this.#pacer.scrubTo(atMs);
   }

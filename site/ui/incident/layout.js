@@ -1,9 +1,7 @@
 // Arranges an incident: its alert and goals, the picture and the evidence, and then the changes.
 // Once it is solved, the debrief takes the place of the alert and the changes.
 
-import {
-  Disclosure, button, failureView, notSavedView, statusLine, stopButton,
-} from "../controls.js";
+import { Disclosure, button, notSavedView } from "../controls.js";
 import { h } from "../dom.js";
 import { EmbedPanel } from "../embed-this/panel.js";
 import { asWritten } from "../source/writing.js";
@@ -12,7 +10,7 @@ import { areSameChoices } from "./attempt.js";
 import { changesView } from "./changes.js";
 import { choiceNames } from "./choice-text.js";
 import { explanationView, resultView, takeAwayView } from "./debrief.js";
-import { BULB } from "./icons.js";
+import { testBarView } from "./test-bar.js";
 
 /** @import { Child, VNode } from "../dom.js" */
 /** @import { Context, RecordedRun, Translate } from "../types.js" */
@@ -33,6 +31,7 @@ import { BULB } from "./icons.js";
  * @property {{ view(): Child }} runBar
  * @property {{ view(): Child }} evidence
  * @property {{ view(): Child }} goals
+ * @property {() => string[]} effect what the last replay has changed in the run
  */
 
 export class IncidentLayout {
@@ -40,7 +39,7 @@ export class IncidentLayout {
   #panels;
   /** The reader has asked for a replay, and waits for it. */
   #isWaiting = false;
-  /** The reader has pressed Replay without changing anything. */
+  /** The reader has asked for a replay without changing anything. */
   #lacksChange = false;
 
   /** @param {Parts} parts */
@@ -53,8 +52,10 @@ export class IncidentLayout {
   /** @returns {VNode} */
   render() {
     const parts = this.#parts;
-    const { context, markup, player, runBar, evidence, goals } = parts;
-    const { lastReplay, isSolved } = parts.session;
+    const { t, context, markup, player, runBar, evidence, goals } = parts;
+    const { lastReplay, isSolved, timing, shown, original } = parts.session;
+    const isStale = !isSolved && timing === "untested";
+    const showEvidence = () => this.#reveal("[role=tab][aria-selected=true]", ".evidence");
     const hasResult = isSolved || lastReplay !== null;
     player.prepare({ empty: this.#emptyStage() });
     return h("div", { class: isSolved ? "incident is-solved" : "incident" },
@@ -64,12 +65,14 @@ export class IncidentLayout {
           !isSolved && h("div", { class: "words incident-alert", part: "task" },
             asWritten(context, "alert", [markup.alert])),
           this.#resumingNote(),
-          h("div", { class: hasResult ? "card standing" : "standing" },
+          h("div", { "class": hasResult ? "card standing" : "standing", "data-stale": isStale },
             hasResult && resultView(parts),
             isSolved && this.#saveWarning(),
             (lastReplay || !isSolved) && goals.view(),
-            isSolved && explanationView(parts, lastReplay))),
-        h("div", { class: "incident-scene" },
+            isSolved && explanationView(parts, lastReplay)),
+          !isSolved && button([t("incident.to-evidence"), icon("down", 14)], showEvidence,
+            { class: "tool to-evidence", disabled: !player.recording })),
+        h("div", { "class": "incident-scene", "data-fixed": isSolved && shown !== original },
           this.#runSwitch(),
           h("div", { class: "card" },
             h("div", { class: "player" }, player.surfaces.stage.view(),
@@ -90,12 +93,12 @@ export class IncidentLayout {
   /** Says why there is no picture yet. */
   #emptyStage() {
     const { t, session, context: { controller } } = this.#parts;
-    if (controller.isBusy) return h("p", { "aria-hidden": true }, controller.status);
+    if (controller.isBusy) return h("p", null, controller.status);
     const start = async () => {
       await session.open();
-      this.#reveal(".run-bar > button");
+      this.#reveal(".run-bar > button", ".run-bar");
     };
-    return [failureView(controller), button(t("play.start"), start)];
+    return button(t("play.start"), start);
   }
 
   /** Says which run the picture and the evidence show, and offers the other. */
@@ -112,23 +115,18 @@ export class IncidentLayout {
   }
 
   #actionsView() {
-    const { t, hints, attempt, session: { percent }, context: { controller } } = this.#parts;
-    const isReplaying = this.#isWaiting || percent !== null;
+    const { t, attempt } = this.#parts;
     const fix = attempt.fixToResume;
+    if (attempt.chosen.length > 0) this.#lacksChange = false;
     return [
       changesView(this.#parts),
-      h("div", { class: "replay-bar task" },
-        h("div", { class: "replay-buttons" },
-          hints.buttonView(BULB),
-          button([icon("restart"), t("incident.replay")], () => this.#replay(),
-            { class: "primary", part: "run", disabled: isReplaying })),
-        h("div", { class: "feedback" },
-          isReplaying && h("progress",
-            { "max": 100, "value": percent ?? 0, "aria-label": t("incident.progress") }),
-          this.#statusView(),
-          stopButton(controller, isReplaying && controller.isBusy)),
-        this.#saveWarning()),
-      h("div", { class: "help", part: "help" }, hints.view()),
+      testBarView(this.#parts, {
+        isWaiting: this.#isWaiting,
+        lacksChange: this.#lacksChange,
+        warning: this.#saveWarning(),
+        test: () => this.#replay(),
+        showChanges: () => this.#showChanges(),
+      }),
       fix && this.#resumeButton(t("incident.resume"), fix),
       this.#otherSelectionsView(),
     ];
@@ -158,7 +156,7 @@ export class IncidentLayout {
     const select = (/** @type {Choice[]} */ chosen) => {
       attempt.select(chosen);
       context.update();
-      this.#reveal(".changes-head > b", ".changes");
+      this.#showChanges();
     };
     return otherSelections.length > 0 && h("div", { class: "other-fixes" },
       h("b", null, t("incident.other-choices")),
@@ -176,31 +174,12 @@ export class IncidentLayout {
     return work.isUnsaved && notSavedView(t, { inCourse: context.course !== null });
   }
 
-  /** A verdict shows only while its changes are the selected ones. */
-  #statusView() {
-    const { t, attempt, context: { controller, hint } } = this.#parts;
-    const { original, lastReplay } = this.#parts.session;
-    if (attempt.chosen.length > 0) this.#lacksChange = false;
-    if (this.#lacksChange) {
-      return statusLine({ state: "own", status: t("incident.unchanged"), alert: controller.alert });
-    }
-    const isVerdict = controller.state === "own" || controller.state === "solved";
-    const isCurrent = lastReplay !== null && areSameChoices(attempt.chosen, lastReplay.chosen);
-    const idle = hint() || t("incident.how");
-    // The engine may load while the reader studies the recorded run, and nobody waits for it.
-    const isPreloading = controller.state === "loading" && original !== null
-      && !this.#isWaiting && !attempt.fixToResume;
-    const isRelevant = isVerdict ? isCurrent : !isPreloading;
-    if (isRelevant) return statusLine(controller, idle);
-    return statusLine({ state: "idle", status: "", alert: controller.alert }, idle);
-  }
-
   /** @param {Replay | null} replay */
   #onwardView(replay) {
     const { t, session } = this.#parts;
     const tryAnother = () => {
       session.tryAnother();
-      this.#reveal(".changes-head > b", ".changes");
+      this.#showChanges();
     };
     return [
       h("slot", { name: "onward" }),
@@ -214,9 +193,14 @@ export class IncidentLayout {
   #replay() {
     const { attempt, context } = this.#parts;
     this.#lacksChange = attempt.chosen.length === 0;
-    if (this.#lacksChange) context.update();
+    context.update();
+    if (this.#lacksChange) this.#showChanges();
     else if (attempt.isOverLimit) this.#reveal(".changes-note");
     else void this.#awaitResult(context.run());
+  }
+
+  #showChanges() {
+    this.#reveal(".changes-head > b", ".changes", ".changes-head");
   }
 
   /**
@@ -230,21 +214,21 @@ export class IncidentLayout {
     const result = await run;
     this.#isWaiting = false;
     context.update();
-    if (result) this.#reveal(".replay-result");
+    if (result) this.#reveal(".replay-result", ".goals", ".to-evidence", ".replay-result");
   }
 
   /**
    * Moves the focus after the pending render, and scrolls as little as possible.
    * @param {string} focused a selector
-   * @param {string} scrolled a selector
+   * @param {...string} scrolled selectors, of which the last wins if not all fit in the window
    */
-  #reveal(focused, scrolled = focused) {
+  #reveal(focused, ...scrolled) {
     const root = this.#parts.context.host.shadowRoot;
     queueMicrotask(() => {
       /** @type {HTMLElement | null | undefined} */
       const target = root?.querySelector(focused);
       target?.focus({ preventScroll: true });
-      root?.querySelector(scrolled)?.scrollIntoView({ block: "nearest" });
+      for (const each of scrolled) root?.querySelector(each)?.scrollIntoView({ block: "nearest" });
     });
   }
 }

@@ -50,7 +50,7 @@ export class RunBar {
   /**
    * @param {Player} player
    * @param {number | null} clockMs the time of day at the start
-   * @param {() => number | undefined} alertMs in the shown run
+   * @param {() => number | undefined} alertMs only the original run has an alert
    */
   constructor(player, clockMs, alertMs) {
     this.#player = player;
@@ -99,7 +99,8 @@ export class RunBar {
     const { recording: { startMs, endMs }, nowMs } = this.pacer.clock;
     const length = Math.max(1, Math.ceil((endMs - startMs) / SECOND));
     const now = nowMs === endMs ? length : Math.floor((nowMs - startMs) / SECOND);
-    const alert = ((this.#alertMs() ?? startMs) - startMs) / SECOND;
+    const alertMs = this.#alertMs();
+    const alert = alertMs === undefined ? null : (alertMs - startMs) / SECOND;
     const track = { width, left: INSET, right: width - INSET, y: HEIGHT / 2 };
     const trackWidth = track.right - track.left;
     const elapsedMs = (/** @type {number} */ second) => Math.min(second * SECOND, endMs - startMs);
@@ -109,12 +110,14 @@ export class RunBar {
     const picture = [
       h("svg", { width, "height": HEIGHT, "aria-hidden": true }, trackView(track)),
       h("div", { "class": "run-labels", "aria-hidden": true },
-        h("span", { class: "bell", ...placeAt(alert) }, t("incident.alert"), BELL),
+        alert !== null
+          && h("span", { class: "bell", ...placeAt(alert) }, t("incident.alert"), BELL),
         h("b", placeAt(now), describe(now)),
         ticksOf(length, now, trackWidth).map((each) => h("span", placeAt(each), describe(each)))),
     ];
-    return this.#scrubber.view(track, { position: now, end: length, step: 1, describe,
-      label: t("incident.time", { time: describe(alert) }),
+    const label = alert === null ? t("player.timeline")
+      : t("incident.time", { time: describe(alert) });
+    return this.#scrubber.view(track, { position: now, end: length, step: 1, describe, label,
       onScrub: (second) => this.pacer.scrubTo(startMs + elapsedMs(second)) }, picture);
   }
 }

@@ -82,6 +82,20 @@ export class IncidentSession {
     return this.#lastReplay !== null && this.#lastReplay === this.#solvingReplay;
   }
 
+  /**
+   * How the shown run relates to the selected changes: it has them, it is the original although
+   * they were tested, or they are untested. It is null while nothing has been changed.
+   * @returns {"after" | "before" | "untested" | null}
+   */
+  get timing() {
+    const { chosen } = this.#options.attempt;
+    const replay = this.#lastReplay;
+    const isOriginal = this.#shown === this.#original;
+    if (!this.#shown || chosen.length === 0 && isOriginal) return null;
+    if (!replay || !areSameChoices(chosen, replay.chosen)) return "untested";
+    return isOriginal ? "before" : "after";
+  }
+
   /** The saved fix whose debrief has yet to open on this visit. */
   get unopenedFix() {
     return this.#hasShownDebrief ? undefined : this.#options.attempt.fixToResume;
