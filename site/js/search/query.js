@@ -31,7 +31,7 @@ const NOISE = [
 const API_NAME = /\w\(\)|\w::\w|[a-z][A-Z][a-z]|[a-z]_[a-z]/;
 const CAMEL_CASE = /\b[A-Za-z][a-z]+[A-Z][A-Za-z]*/g;
 /** A number after one of these words is a name. Any other number is the reader's own. */
-const NUMBERED = new Set(["error", "code", "kip", "acks", "chapter"]);
+const NUMBERED = new Set(["error", "code", "kip", "acks", "chapter", "บท", "บทที่"]);
 /** "What is the best way to ..." has more terms than this, and wants no definition. */
 const MAX_DEFINED_TERMS = 2;
 /** A shorter unknown word is more often another word than a typo: ACLs are not acks. */

@@ -4,6 +4,7 @@ import { expect } from "@playwright/test";
 
 import { demoOf, identical, sizes, test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
+import { expectUncovered } from "../support/in-view.js";
 import { text } from "../support/messages.js";
 import { pagesWith } from "../support/pages.js";
 import { openLesson, playgroundOf } from "../support/playground.js";
@@ -22,12 +23,6 @@ async function open({ page, site }, path = "en/primer.html") {
   await guide.element.locator(".canvas").waitFor();
   return { ...guide, stage: guide.element.locator("[part=picture]") };
 }
-
-/** Nothing lies over the middle of an element. */
-const expectUncovered = (locator) => expect.poll(() => locator.evaluate((target) => {
-  const { x, y, width, height } = target.getBoundingClientRect();
-  return target.contains(target.getRootNode().elementFromPoint(x + width / 2, y + height / 2));
-})).toBe(true);
 
 test("the transport and the slider show in their turn, and move nothing @smoke @firefox",
   async ({ page, site }) => {

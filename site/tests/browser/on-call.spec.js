@@ -5,33 +5,22 @@ import { expect } from "@playwright/test";
 
 import { test as fromDisk } from "../support/disk.js";
 import { saveData, test } from "../support/fixture.js";
+import { expectUncovered, pressInView } from "../support/in-view.js";
 import { text } from "../support/messages.js";
 import { save, test as withSaving } from "../support/offline.js";
 import { clearProgress } from "../support/progress-menu.js";
 import { exhaustiveIf } from "../support/tier.js";
 
-const FIRST = "en/on-call-charged-twice.html";
+const INCIDENT = "en/on-call-charged-twice.html";
+/** Its index in the list. */
+const PLACE = 3;
 
 const t = (key, values) => text("en", key, values);
 const cardsOf = (page, lang = "en") =>
   page.getByRole("navigation", { name: text(lang, "page.on-call.list") }).getByRole("link");
 const lessonLink = (page) => page.getByRole("link", { name: /^Lesson:/ });
 
-/** Expects an element to be in the window, with nothing over its middle. */
-async function expectUncovered(locator) {
-  await expect(locator).toBeInViewport({ ratio: 0.99 });
-  await expect.poll(() => locator.evaluate((node) => {
-    const { x, y, width, height } = node.getBoundingClientRect();
-    return node.contains(node.getRootNode().elementFromPoint(x + width / 2, y + height / 2));
-  })).toBe(true);
-}
-
-async function pressInView(locator) {
-  await expectUncovered(locator);
-  await locator.click();
-}
-
-/** Solves the first incident, whose page is open. */
+/** Solves that incident, whose page is open. */
 async function solve(page) {
   await expect(page.getByRole("tabpanel")).toBeVisible();
   await expect(lessonLink(page)).toHaveCount(0);
@@ -43,19 +32,19 @@ async function solve(page) {
 test("a solved incident is marked in both languages, and is no lesson", async ({ page, site }) => {
   const openList = () => page.getByRole("banner").getByRole("link", { name: "On call" }).click();
   await page.goto(`${site.url}en/on-call.html`);
-  await cardsOf(page).first().click();
+  await cardsOf(page).nth(PLACE).click();
   await solve(page);
   await page.goto(`${site.url}index.html`);
-  await expect(page.getByText(text("th", "route.done", { done: 0, all: 15 }))).toBeVisible();
+  await expect(page.getByText("0 บทเรียน 0 ด่าน และ 1 incident")).toBeVisible();
   await openList();
   await expect(page.getByText(text("th", "on-call.done", { done: 1, all: 10 }))).toBeVisible();
 
   await page.getByRole("link", { name: text("th", "page.otherLanguage") }).click();
-  await expect(cardsOf(page).nth(0)).toHaveAccessibleName(/ solved$/);
-  await expect(cardsOf(page).nth(1)).toHaveAccessibleName(/ min next$/);
+  await expect(cardsOf(page).nth(PLACE)).toHaveAccessibleName(/ solved$/);
+  await expect(cardsOf(page).nth(PLACE + 1)).toHaveAccessibleName(/ min next$/);
   await clearProgress(page);
   await expect(cardsOf(page).nth(0)).toHaveAccessibleName(/ min next$/);
-  await cardsOf(page).first().click();
+  await cardsOf(page).nth(PLACE).click();
   await expect(page.getByRole("tabpanel")).toBeVisible();
   await expect(lessonLink(page)).toHaveCount(0);
 });
@@ -74,7 +63,7 @@ for (const width of [1366, 390]) {
     await page.route(/\.wasm$/, () => {});
     await page.route(/\/part-/, (route) => released.then(() => route.continue()));
     await page.setViewportSize({ width, height: 768 });
-    await page.goto(site.url + FIRST, { waitUntil: "domcontentloaded" });
+    await page.goto(site.url + INCIDENT, { waitUntil: "domcontentloaded" });
     const before = await places();
     await expect(page.getByRole("navigation", { name: t("page.pageNavigation") }))
       .not.toBeInViewport();
@@ -90,7 +79,7 @@ for (const [width, height] of [[1366, 768], [390, 664], [320, 568]]) {
     const menu = page.getByRole("combobox", { name: "max.poll.records" });
     const goals = page.getByRole("list", { name: t("incident.goals") });
     await page.setViewportSize({ width, height });
-    await page.goto(site.url + FIRST);
+    await page.goto(site.url + INCIDENT);
     await page.getByRole("tabpanel").waitFor();
     await expectUncovered(button("incident.test"));
     if (width < 900) await pressInView(button("incident.to-evidence"));
@@ -112,7 +101,7 @@ for (const [width, height] of [[1366, 768], [390, 664], [320, 568]]) {
 
 test("the bar never covers what the keyboard has reached", async ({ page, site }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await page.goto(site.url + FIRST);
+  await page.goto(site.url + INCIDENT);
   await page.getByRole("tabpanel").focus();
   await page.keyboard.press("Tab"); // the table of values
   await page.keyboard.press("Tab"); // the hint
@@ -125,7 +114,7 @@ test("the bar never covers what the keyboard has reached", async ({ page, site }
 
 test("paper has the evidence, and no hint or cause", async ({ page, site }) => {
   await saveData(page);
-  await page.goto(site.url + FIRST);
+  await page.goto(site.url + INCIDENT);
   const groups = page.getByRole("group", { name: t("page.on-call.groups") });
   await expect(groups).toBeHidden();
   await page.emulateMedia({ media: "print" });
@@ -157,7 +146,7 @@ test("a chapter and the list download nothing of an incident", async ({ page, si
     const response = await page.request.get(new URL(path, site.url).href);
     expect(/charged-twice|billing2/.test(await response.text()), path).toBe(false);
   }
-  await page.getByRole("main").getByRole("link", { name: "Go on call" }).click();
+  await page.getByRole("banner").getByRole("link", { name: "On call" }).click();
   await expect(page.getByText(t("on-call.done", { done: 0, all: 10 }))).toBeVisible();
   expect(site.requests.filter((path) => path.includes("on-call-"))).toEqual([]);
 });
@@ -166,17 +155,17 @@ withSaving("an incident works in the saved course", exhaustiveIf(true),
   async ({ page, server }) => {
     await save(page, `${server.origin}/en/on-call.html`, "en");
     await server.goDown();
-    await cardsOf(page).first().click();
+    await cardsOf(page).nth(PLACE).click();
     await solve(page);
   });
 
 for (const copy of ["the zip", "the single file"]) {
   const isZip = copy === "the zip";
   fromDisk(`an incident works in ${copy}`, exhaustiveIf(isZip), async ({ page, disk }) => {
-    await page.goto(isZip ? disk.urlOf(FIRST) : disk.singleURL(`#/${FIRST}`));
+    await page.goto(isZip ? disk.urlOf(INCIDENT) : disk.singleURL(`#/${INCIDENT}`));
     await solve(page);
     await page.getByRole("link", { name: t("page.on-call.next-incident") }).click();
-    await expect(page.getByText(t("page.on-call.place", { number: 2, all: 10 }))).toBeVisible();
+    await expect(page.getByText("On call · Basics, incident 5 of 6")).toBeVisible();
     await expect(page.getByRole("tabpanel")).toBeVisible();
   });
 }
