@@ -40,7 +40,7 @@ func (n *commitNarrator) commit(e *entry, c event.Commit) {
 		return
 	}
 	if c.Err != kerr.None {
-		e.fail(c.Err)
+		n.words.fail(e, c.Err)
 		e.weight = surprise
 		e.text = n.words.say(
 			"The commit of {0} fails with {1}: {2}.",
@@ -139,7 +139,7 @@ func (n *commitNarrator) offsetFetch(e *entry, f event.OffsetFetch) {
 		}
 	}
 	if slices.Contains(f.Unstable, true) {
-		e.fail(kerr.UnstableOffsetCommit)
+		n.words.fail(e, kerr.UnstableOffsetCommit)
 		e.text = n.words.say(
 			"The coordinator answers {0} with {1}: a transaction has an offset pending.",
 			"coordinator ตอบ {0} ด้วย {1} เพราะมี offset ของ transaction รออยู่",

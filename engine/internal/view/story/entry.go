@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/text/jsonenc"
-	"kaenlog/engine/kerr"
 )
 
 // The fates of a message.
@@ -101,15 +100,6 @@ func (e *entry) concern(r *record) {
 	e.records = append(e.records, r)
 	if !slices.Contains(e.partitions, r.partition) {
 		e.partitions = append(e.partitions, r.partition)
-	}
-}
-
-// fail marks a response that has an error. One that is dropped keeps that fate.
-func (e *entry) fail(code kerr.Code) {
-	e.err = code.String()
-	e.label = "error " + itoa(int64(code))
-	if e.fate == delivered {
-		e.fate = failed
 	}
 }
 

@@ -2,9 +2,54 @@ package story
 
 import (
 	"cmp"
+	"strings"
 
 	"kaenlog/engine/kerr"
 )
+
+// errorNames has a few words for each error that a lesson meets, or whose own name is long.
+var errorNames = []struct {
+	code   kerr.Code
+	en, th string
+}{
+	{kerr.OffsetOutOfRange, "out of range", "อยู่นอกช่วง"},
+	{kerr.NotLeaderOrFollower, "not the leader", "ไม่ใช่ leader"},
+	{kerr.RequestTimedOut, "timed out", "หมดเวลา"},
+	{kerr.MessageTooLarge, "too large", "ใหญ่เกิน"},
+	{kerr.RecordListTooLarge, "too large", "ใหญ่เกิน"},
+	{kerr.NotEnoughReplicas, "too few replicas", "replica ไม่พอ"},
+	{kerr.NotEnoughReplicasAfterAppend, "too few replicas", "replica ไม่พอ"},
+	{kerr.InvalidRequiredAcks, "invalid acks", "ค่า acks ผิด"},
+	{kerr.IllegalGeneration, "old generation", "generation เก่า"},
+	{kerr.UnknownMemberID, "not a member", "ไม่ใช่ member"},
+	{kerr.RebalanceInProgress, "rebalancing", "กำลัง rebalance"},
+	{kerr.OutOfOrderSequenceNumber, "out of order", "ผิดลำดับ"},
+	{kerr.InvalidProducerEpoch, "old epoch", "epoch เก่า"},
+	{kerr.ConcurrentTransactions, "txn still ending", "txn ยังไม่จบ"},
+	{kerr.KafkaStorageError, "storage error", "storage error"},
+	{kerr.UnstableOffsetCommit, "offset pending", "offset ค้างอยู่"},
+	{kerr.ProducerFenced, "fenced", "ถูก fence"},
+	{kerr.TransactionAbortable, "must abort", "ต้อง abort"},
+}
+
+// errorName turns the name of an error, such as OFFSET_OUT_OF_RANGE, into words for a label.
+func (w wording) errorName(name string) string {
+	for _, each := range errorNames {
+		if each.code.String() == name {
+			return w.say(each.en, each.th)
+		}
+	}
+	return strings.ToLower(strings.ReplaceAll(name, "_", " "))
+}
+
+// fail marks a response that has an error. One that is dropped keeps that fate.
+func (w wording) fail(e *entry, code kerr.Code) {
+	e.err = code.String()
+	e.label = w.errorName(e.err) + " (error " + itoa(int64(code)) + ")"
+	if e.fate == delivered {
+		e.fate = failed
+	}
+}
 
 // errorText returns a clause that explains an error code.
 func (w wording) errorText(code kerr.Code) string {
@@ -86,7 +131,7 @@ func (w wording) sayError(e *entry, code kerr.Code) {
 	if e.request.refusal != "" && len(e.partitions) == 1 {
 		why = e.request.refusal
 	}
-	e.fail(code)
+	w.fail(e, code)
 	e.text = w.say(
 		"{0} answers {1} with {2}: {3}.",
 		"{0} ตอบ {1} ว่า {2} เพราะ{3}",

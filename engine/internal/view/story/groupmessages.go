@@ -35,7 +35,7 @@ func (n *groupMessageNarrator) sayUnusable(e *entry, member event.Consumer, err 
 	case e.fate == dropped:
 		e.label = n.words.say("lost", "ไม่มีผู้รับ")
 		if err != kerr.None {
-			e.fail(err)
+			n.words.fail(e, err)
 		}
 		e.weight = detail
 		e.text = n.words.say(

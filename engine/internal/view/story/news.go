@@ -105,7 +105,7 @@ func (n *newsNarrator) connect(e *entry, m event.Message) {
 		e.weight = fault
 	case e.err != "":
 		e.fate = failed
-		e.label = "error"
+		e.label = n.words.errorName(e.err)
 	case m.Request == 0:
 		n.requests[m.ID] = e
 	}

@@ -248,9 +248,9 @@ func (n *producerNarrator) answerProduce(e *entry, r event.Produce) {
 		if b.Err != kerr.None {
 			code = cmp.Or(code, b.Err)
 			n.records.leaveUnwritten(e, records, n.words.say(
-				"{0} refused it with error {1}",
-				"{0} ปฏิเสธด้วย error {1}",
-				e.from.title, int64(b.Err)))
+				"{0} refused it with {1}",
+				"{0} ปฏิเสธด้วย {1}",
+				e.from.title, b.Err.String()))
 		} else if e.fate == delivered {
 			n.records.acknowledge(e, records)
 		}
@@ -262,12 +262,12 @@ func (n *producerNarrator) answerProduce(e *entry, r event.Produce) {
 	switch {
 	case e.request.isLate:
 		if code != kerr.None {
-			e.fail(code)
+			n.words.fail(e, code)
 			e.request.refusal = cmp.Or(e.request.refusal, n.words.errorText(code))
 		}
 		n.words.sayLateAnswer(e)
 	case code != kerr.None && e.fate == dropped:
-		e.fail(code)
+		n.words.fail(e, code)
 		e.text = n.words.say(
 			"The network drops the error, so {0} cannot know what became of {1}.",
 			"error หายระหว่างทาง {0} จึงไม่รู้ว่าเกิดอะไรขึ้นกับ {1}",

@@ -47,8 +47,9 @@ func TestAnEventOfATransactionGivesItsReason(t *testing.T) {
 		{version1 + lateCommit, "transaction", "will commit", "the late commit ends the"},
 		{version1 + lateCommit + "topic bills; send 60 --topic bills; txn abort", "transaction",
 			"aborted", "is torn"},
-		{lateCommit, "end-txn", "error 90", "refused with PRODUCER_FENCED: its epoch"},
-		{teaIsOpen + "send b --delay; txn abort; deliver", "produce", "error 47", "is refused"},
+		{lateCommit, "end-txn", "fenced (error 90)", "refused with PRODUCER_FENCED: its epoch"},
+		{teaIsOpen + "send b --delay; txn abort; deliver", "produce", "old epoch (error 47)",
+			"is refused"},
 		{"send tea --delay; deliver", "produce", "late tea", "reaches broker A at last"},
 		{teaIsOpen + "fetch 0", "fetch", "tea", "tea may still be aborted"},
 		{teaIsOpen + readCommitted, "fetch", "nothing", "cannot pass the open transaction"},
@@ -144,7 +145,7 @@ func TestMermaidDrawsAHeldRequestWhenItArrives(t *testing.T) {
 		"Note right of p1: commit is held up",
 		"p3->>p2: commit marker",
 		"p1->>p3: late commit",
-		"p3--xp1: error 90",
+		"p3--xp1: fenced #40;error 90#41;",
 	} {
 		var found bool
 		_, got, found = strings.Cut(got, "  "+line+"\n")
