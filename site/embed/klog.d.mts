@@ -1018,6 +1018,8 @@ export interface StoryTables {
      * than once, at any offset.
      */
     repeated: boolean;
+    /** True if it was repeated only because the script asked for it, with `seek` or `reset`. */
+    replayed?: boolean;
     /** True if a restart resumed after it although it was never processed. */
     skipped: boolean;
     /** True if the consumer was sent it, and dropped it because its transaction had aborted. */

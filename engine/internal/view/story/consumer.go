@@ -97,6 +97,7 @@ func (n *consumerNarrator) positioned(p *partition, at event.Positioned) {
 	a := n.actors.consumer(at.Consumer.Name)
 	isStart := at.Origin == event.FromCommit || at.Origin == event.FromReset
 	m := a.member
+	n.reads.noteSeek(p, at)
 	if isStart && m != nil && m.taking != nil && m.taking.entry == n.timeline.last() {
 		n.assignments.startsAt(a, p, at)
 		n.groups.show(n.timeline.last())
@@ -206,7 +207,13 @@ func (n *consumerNarrator) processed(what event.Processed) {
 		return
 	}
 	e.weight = harm
-	firstRepeat := slices.IndexFunc(done, model.Work.RepeatsRecord)
+	firstRepeat := slices.IndexFunc(done, func(work model.Work) bool {
+		return work.RepeatsRecord() && !a.reader.isReplay(work)
+	})
+	if firstRepeat < 0 {
+		e.weight = outcome
+		firstRepeat = slices.IndexFunc(done, model.Work.RepeatsRecord)
+	}
 	why := n.words.Clause(n.whyRepeated(a, done[firstRepeat]))
 	if len(repeated) == count {
 		e.label = n.words.brief("redo {0}", "ทำซ้ำ {0}", repeated)
@@ -223,12 +230,12 @@ func (n *consumerNarrator) whyRepeated(a *actor, again model.Work) string {
 	switch {
 	case first.Offset != again.Offset:
 		return n.words.say("the retry put it in the log twice", "การส่งซ้ำทำให้ใน log มีสองชุด")
-	case a.member == nil && !a.reader.hasSought:
+	case a.reader.hasSought || a.reader.isReplay(again):
+		return n.words.say("it has gone back to an earlier offset", "ย้อนกลับไปอ่าน offset เดิม")
+	case a.member == nil:
 		return n.words.say(
 			"no commit covered that work before the restart",
 			"ก่อน restart ยังไม่ได้ commit งานส่วนนี้")
-	case a.reader.hasSought:
-		return n.words.say("it has gone back to an earlier offset", "ย้อนกลับไปอ่าน offset เดิม")
 	case first.By.Name != a.name && a.member.standing(again.Record.Batch.Partition) != owned:
 		return n.words.say(
 			"it does not know that {0} has taken over",

@@ -44,6 +44,7 @@ func (pr *pollRows) update(e *entry, p *partition, what any) {
 	case event.ConsumerExited:
 		pr.consumerEnded(e, pr.actors.consumer(what.Consumer.Name))
 	case event.Positioned:
+		pr.reads.noteSeek(p, what)
 		pr.reads.setPosition(e, pr.actors.consumer(what.Consumer.Name), p, what.Offset)
 	case event.Polled:
 		pr.polled(e, what)
@@ -65,10 +66,13 @@ func (pr *pollRows) update(e *entry, p *partition, what any) {
 		if what.Consumer.Run != 0 {
 			pr.showSkipped(e, pr.actors.consumer(what.Consumer.Name))
 		}
-	case event.OffsetsReset, event.CoordinatorLoaded:
-		for _, g := range pr.model.AllGroups() {
-			pr.showCommits(e, g)
+	case event.OffsetsReset:
+		for i, offset := range what.Offsets {
+			pr.reads.sought[position{what.Group, pr.partitions.named(what.Partitions[i])}] = offset
 		}
+		pr.showAllCommits(e)
+	case event.CoordinatorLoaded:
+		pr.showAllCommits(e)
 	case event.GroupChanged:
 		pr.showCommits(e, pr.model.Group(what.Group.Name))
 	case event.Membership:
@@ -98,6 +102,12 @@ func (pr *pollRows) polled(e *entry, poll event.Polled) {
 		pr.reads.ensure(e, a, &recordCopy{Copy: c, record: pr.records.of(c.Record)}, !isRetry)
 	}
 	pr.reads.setPosition(e, a, p, poll.Position)
+}
+
+func (pr *pollRows) showAllCommits(e *entry) {
+	for _, g := range pr.model.AllGroups() {
+		pr.showCommits(e, g)
+	}
 }
 
 func (pr *pollRows) showCommits(e *entry, g *model.Group) {

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -16,6 +17,9 @@ type read struct {
 	id        string
 	processed int
 	wasPolled bool // it has been marked as polled since a failure last released it
+	isSought  bool // its last poll followed a seek or a reset that the script had asked for
+	replayed  bool // as in the row
+	isRedone  bool // it has been part of a repeat that nobody asked for
 }
 
 func (r *read) row() row { return row{"reads", r.id} }
@@ -28,6 +32,9 @@ type readRows struct {
 	partitions *partitionRows
 	records    *recordRows
 	groups     *groupRows
+
+	// For each place where the script has moved a group: the first offset not polled since then.
+	sought map[position]int64
 }
 
 func newReadRows(c *common) *readRows {
@@ -38,6 +45,7 @@ func newReadRows(c *common) *readRows {
 		partitions: c.partitions,
 		records:    c.records,
 		groups:     c.groups,
+		sought:     map[position]int64{},
 	}
 }
 
@@ -83,6 +91,13 @@ func (rr *readRows) setPosition(e *entry, a *actor, p *partition, offset int64) 
 		"standing", owned)
 }
 
+// noteSeek records a position that the script has chosen. Reading on from there does no harm.
+func (rr *readRows) noteSeek(p *partition, at event.Positioned) {
+	if at.Origin == event.FromSeek {
+		rr.sought[position{rr.model.Run(at.Consumer).Group.Name, p}] = at.Offset
+	}
+}
+
 func isolationName(readsCommitted bool) string {
 	if readsCommitted {
 		return "read_committed"
@@ -115,14 +130,36 @@ func (rr *readRows) ensure(e *entry, a *actor, c *recordCopy, isPolled bool) *re
 		rr.tables.set(e, r.row(), "polled", true, "skipped", false)
 	}
 	r.wasPolled = r.wasPolled || isPolled
+	at := position{rr.model.Consumer(a.name).Group.Name, c.record.partition}
+	next, hasSought := rr.sought[at]
+	r.isSought = hasSought && c.Offset() >= next
+	if r.isSought {
+		rr.sought[at] = c.Offset() + 1
+	}
 	return r
+}
+
+// isReplay reports whether work repeats an offset because the script has gone back to it.
+func (r *reader) isReplay(work model.Work) bool {
+	return work.RepeatsRecord() && work.Before.Offset == work.Offset && r.reads[work.Read].isSought
+}
+
+// showReplay says whether all repeats of a read were asked for. Only a replay adds the field.
+func (rr *readRows) showReplay(e *entry, r *read, isReplay bool) {
+	r.isRedone = r.isRedone || !isReplay
+	if replayed := !r.isRedone; replayed != r.replayed {
+		r.replayed = replayed
+		rr.tables.set(e, r.row(), "replayed", r.replayed)
+	}
 }
 
 // showWork updates the reads that a consumer has just processed, and returns the repeated records.
 func (rr *readRows) showWork(e *entry, a *actor) (repeated []*record) {
 	for _, work := range rr.model.Consumer(a.name).Done {
 		r := a.reader.reads[work.Read]
+		isReplay := a.reader.isReplay(work)
 		if work.RepeatsRecord() {
+			rr.showReplay(e, r, isReplay)
 			repeated = append(repeated, rr.records.of(work.Record))
 		}
 		before := work.Before
@@ -131,6 +168,7 @@ func (rr *readRows) showWork(e *entry, a *actor) (repeated []*record) {
 			earlier := rr.actors.consumer(before.By.Name).reader.reads[first]
 			if earlier != r {
 				rr.tables.set(e, earlier.row(), "repeated", true)
+				rr.showReplay(e, earlier, isReplay)
 			}
 		}
 		r.processed++
