@@ -68,6 +68,14 @@ for (const scheme of ["light", "dark"]) {
   });
 }
 
+test("no tint is dull in the dark scheme, where a dull orange is brown", () => {
+  for (const name of tints.filter((each) => each.startsWith("tint-"))) {
+    const parts = [1, 3, 5].map((at) => parseInt(colour(name, "dark").slice(at, at + 2), 16));
+    const chroma = Math.max(...parts) - Math.min(...parts);
+    assert.ok(chroma >= (name === "tint-0" ? 160 : 90), name);
+  }
+});
+
 test("browsers without light-dark() get the light colours", () => {
   assert.deepEqual(fallback,
     [...colours].map(([name, value]) => [name, value.replace(PAIR, "$1")]));
