@@ -38,6 +38,51 @@ test("the unclean election's menu shows a broker that can win, until the reader 
   assert.equal(chosen(actionsOf("broker", "elect-unclean", "fsync")), "A");
 });
 
+/** Returns a bar whose engine has one client, and makes a second the current one after a press. */
+function barWithClients(course, controls) {
+  const stateOf = (...names) => {
+    const clients = names.map((name) => ({ name, ready: ["leave"] }));
+    return { brokers: [], consumers: clients, producers: clients, ready: ["leave"],
+      consumer: names.at(-1), producer: names.at(-1) };
+  };
+  const source = { controls, menus: [], views: ["picture"] };
+  const states = [stateOf("old")];
+  const presses = [];
+  const session = { answer: { controls: { states } }, press(edit) {
+    presses.push(edit);
+    states.push(stateOf("old", "new"));
+  } };
+  const bar = new ActionBar({ t, source, session, actions: new Actions(source, session, { t }),
+    context: { course, update() {} }, cluster: () => null });
+  return Object.assign(bar, { presses, states });
+}
+
+test("in the course a menu stays on its client, and an author's follows the new one", () => {
+  for (const [menu, add, act] of
+    [["member", "add-member", "leave"], ["producer", "second-producer", "txn-commit"]]) {
+    for (const [course, shown, sent] of [[{}, "old", "old"], [null, "new", ""]]) {
+      const bar = barWithClients(course, [menu, add, act]);
+      bar.press(add);
+      assert.equal(all(bar.view(), "select")[0].props.value, shown);
+      bar.press(act);
+      assert.equal(bar.presses[1][menu], sent);
+    }
+  }
+});
+
+test("a menu stays on the first client if a peer is added before the engine has answered", () => {
+  const bar = barWithClients({}, ["member", "add-member", "leave"]);
+  bar.states.pop();
+  bar.press("add-member");
+  assert.equal(all(bar.view(), "select")[0].props.value, "old");
+});
+
+test("the course's button says seek, and an author's keeps its released label", () => {
+  const labels = [{}, null].map((course) =>
+    all(barWithClients(course, ["replay"]).view(), "button")[0].children.at(-1).children[0]);
+  assert.deepEqual(labels, ["seek ไปต้น log", "อ่านใหม่ตั้งแต่ต้น"]);
+});
+
 test("only a broker that is off offers to be switched on", () => {
   const labels = ["A", "B"].map((actor) => actionsOf("restart").actions.faults(actor)[0].label);
   assert.deepEqual(labels, ["เปิดเครื่อง", "restart"]);

@@ -15,6 +15,8 @@ import { hasStage } from "./shows.js";
 
 /** How many tools a narrow bar and a wide one show without folding, and a wide one if it folds. */
 const ROOM = { narrow: 3, wide: 6, folded: 3 };
+/** @type {Record<string, string>} the menu to which a button adds an item */
+const ADDS = { "add-member": "member", "second-producer": "producer", "txn-producer": "producer" };
 const TEXT = { type: "text", autocomplete: "off", autocapitalize: "off" };
 
 /**
@@ -37,6 +39,8 @@ export class ActionBar {
     this.t = parts.t;
     this.fields = initialFields();
     this.hasChosenBroker = false;
+    /** a menu that was to keep its choice before the engine had listed any; it gets the first */
+    this.blankMenu = "";
     this.isOpen = false;
     this.showsTransactions = false;
   }
@@ -102,6 +106,10 @@ export class ActionBar {
     if (hasStage(source) && (isLong || !context.course) && this.has("crash")
       && this.has("restart") && !cluster()?.draws("restart")) names.push("restart");
     if (!this.hasChosenBroker) fields.broker = this.defaultBroker(names);
+    if (this.blankMenu && this.state) {
+      fields[this.blankMenu] = menuOf(this.blankMenu, this.state, false)?.[0]?.[0] ?? "";
+      this.blankMenu = "";
+    }
     const tools = names.map((name) => {
       const menu = this.chooser(name);
       const hasMenu = menu && menu !== "producer"
@@ -158,10 +166,12 @@ export class ActionBar {
    */
   action(name, menu) {
     const { icon: iconName, fields: before } = controlOf(name);
-    const isClean = hasStage(this.#parts.source) && name === "restart";
+    const { source, context } = this.#parts;
+    const key = hasStage(source) && name === "restart" ? "play.restart-cleanly"
+      : context.course && name === "replay" ? "play.seek-start" : `play.${name}`;
     return h("span", { class: "action" }, menu, before.map((field) => this.field(field)),
-      tool(iconName, this.t(isClean ? "play.restart-cleanly" : `play.${name}`),
-        () => this.press(name), { "aria-disabled": !this.isReady(name) }));
+      tool(iconName, this.t(key), () => this.press(name),
+        { "aria-disabled": !this.isReady(name) }));
   }
 
   /**
@@ -263,11 +273,17 @@ export class ActionBar {
    */
   press(name) {
     const { fields } = this;
+    // In the course, a menu stays on a client that gets a peer. An author's follows the new one.
+    const menu = ADDS[name];
+    const getsPeer = name === "add-member" ? this.isReady("leave") : name === "second-producer";
+    const keeps = menu && getsPeer && this.#parts.context.course
+      && (this.has(menu) || this.actions.isImplied(menu));
+    const choice = keeps ? this.chosen(menu) : "";
+    if (keeps && !this.state) this.blankMenu = menu;
     this.#parts.session.press({ ...fields, edit: "button", name,
       ...this.state?.isKafka && { acks: "" }, // there it is a setting of the producer
       broker: this.has("broker") ? fields.broker : "", key: this.has("key") ? fields.key : "" });
-    if (name === "add-member") fields.member = ""; // the menu follows the new one
-    if (name === "txn-producer" || name === "second-producer") fields.producer = "";
+    if (menu) fields[menu] = choice;
   }
 
   /**
@@ -292,13 +308,23 @@ export class ActionBar {
       return h("label", { class: "field" }, label,
         this.input(name, { type: "number", min: 0, inputmode: "numeric" }));
     }
-    const chosen = this.fields[name] ?? "";
-    /** @type {Record<string, string | undefined>} */
-    const current = { member: this.state?.consumer, producer: this.state?.producer };
-    const fallback = current[name] ?? initialFields()[name] ?? "";
-    const value = menu.some(([each]) => each === chosen) ? chosen : fallback;
     return h("span", { class: `menu-${name}` },
-      select(label, value, menu, (option) => this.set(name, option)));
+      select(label, this.chosen(name), menu, (option) => this.set(name, option)));
+  }
+
+  /**
+   * Returns what a menu shows: the reader's choice while it is an item, or else the engine's.
+   * @private
+   * @param {string} name
+   */
+  chosen(name) {
+    const { state, fields: { [name]: value = "" } } = this;
+    if (menuOf(name, state, this.actions.isImplied(name))?.some(([each]) => each === value)) {
+      return value;
+    }
+    /** @type {Record<string, string | undefined>} */
+    const current = { member: state?.consumer, producer: state?.producer };
+    return current[name] ?? initialFields()[name] ?? "";
   }
 
   /**
