@@ -137,9 +137,10 @@ test("records that share a name, or are named by a number, are counted", async (
 test("a consumer's strip accounts for all its work", async () => {
   for (const [marks, ...lines] of [
     [["done", "polled", "next"], "poll 2", "process 1"],
-    [["done ×2", "done ×2", "done"], "poll", "process 2", "consumer kitchen", "poll", "process"],
+    [["done ×2", "done ×2", "done", "next"], "poll", "process 2", "consumer kitchen", "poll",
+      "process"],
     [["earlier", "skipped", "next"], "poll 2", "commit", "process 1", "consumer kitchen"],
-    [["done", "again"], "seek 3", "send pie --drop ack", "resend", "poll", "process"],
+    [["done", "again", "next"], "seek 3", "send pie --drop ack", "resend", "poll", "process"],
   ]) {
     const { view } = await play("send tea rice soup", "consumer kitchen", lines);
     assert.deepEqual(view().words("read"), marks);
@@ -164,7 +165,7 @@ test("in every arrangement a consumer's position and work are outside the broker
 
 test("a section opens on the records of the one before, without its last error", async () => {
   const { view, events } = await play("send tea", "send rice --acks 2");
-  const alarms = (scene) => scene.words().filter((word) => /error|refused/.test(word));
+  const alarms = (scene) => scene.words().filter((word) => /invalid acks|refused/.test(word));
   assert.equal(alarms(view()).length, 3);
   const opening = view({ firstStep: events.at(-1).step + 1 });
   assert.deepEqual(alarms(opening), []);
@@ -344,8 +345,8 @@ test("a dropped message names its attempt once a retry has been answered", async
 test("a consumer says that it has restarted, and which work is from before", async () => {
   const { view, recording } = await play("send tea", "consumer k", "poll", "process", "commit",
     "consumer k", "send rice", "poll", "process");
-  for (const [steps, marks, hasRestarted] of [[2, ["next"], false], [5, ["done"], false],
-    [6, ["earlier"], true], [9, ["earlier", "done"], false]]) {
+  for (const [steps, marks, hasRestarted] of [[2, ["next"], false], [5, ["done", "next"], false],
+    [6, ["earlier", "next"], true], [9, ["earlier", "done", "next"], false]]) {
     const { words } = view({ width: 390, time: recording.startOf(steps) });
     assert.deepEqual(words("read"), marks);
     assert.equal(words().includes("restarted"), hasRestarted);

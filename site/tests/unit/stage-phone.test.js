@@ -33,7 +33,7 @@ test("each broker has its whole name, and its faults in sight", async () => {
 
 test("a member names the partition of each position", async () => {
   const { words } = await lastScene(["config partitions=2", "send tea rice --partition 0",
-    "send soup --partition 1", "consumer kitchen --group cooks", "rebalance", "poll"]);
+    "send soup --partition 1", "consumer kitchen --group cooks", "rebalance", "seek latest"]);
   assert.deepEqual(words("kitchen").slice(0, 4),
     ["kitchen", "owns P0 P1", "P0 position 2", "P1 position 1"]);
 });

@@ -101,6 +101,7 @@ export class LongMoment extends Moment {
       logs.flatMap(({ id }) => index.rowsOf(state.copies, `${id} ${offset}`));
     let end = Math.max(0, ...logs.map(({ replica }) => Number(replica.logEnd)));
     while (copiesAt(end).length > 0) end++; // lost ones
+    if (this.flaggedOffsets().includes(end)) end++;
     const focus = state.copies.get(viewpoint.copy ?? "")
       ?? index.rowsOf(state.copies, key?.records[0] ?? "")
         .findLast(({ replica }) => logs.some(({ id }) => id === replica));

@@ -1,6 +1,7 @@
 // Draws the actors: a card for each broker, and a circle with a few words for each client.
 
 import { h } from "../dom.js";
+import { brokerStatus } from "./broker-status.js";
 import { tileView } from "./clients.js";
 import { coordinatorOf, hostedCoordinator } from "./conditions.js";
 import { middleOf } from "./geometry.js";
@@ -8,7 +9,7 @@ import { lazyExtras } from "./lazy-extras.js";
 import { chip, chipForms, chipOf, chipWidth } from "./marks.js";
 import { part } from "./parts.js";
 import { DASHED, glyph, label, rect } from "./shapes.js";
-import { brokerStatus, clientStatus, coordinatorTag, wordsView } from "./status.js";
+import { clientStatus, coordinatorTag, wordsView } from "./status.js";
 import { measure } from "./text.js";
 
 /** @import { Child } from "../dom.js" */
@@ -41,8 +42,9 @@ export function brokerView(t, moment, id, card) {
   const isLow = layout.head < TWO_LINES_FROM;
   const hasHead = !layout.isCluster && (!isLow || layout.head >= CHIP_FROM && layout.isNarrow);
   const head = hasHead && headView(t, moment, card);
+  const whole = brokerStatus(t, moment, id);
   // A low head has room for only one of the two.
-  const status = head && isLow ? { text: "", colour: "soft" } : brokerStatus(t, moment, id);
+  const status = head && isLow ? { ...whole, text: "", short: "" } : whole;
   const spec = { name: cast.nameOf(id), status, up, isolated, leads, isZombie: role === "zombie" };
   const titleWidth = layout.titleEnd - card.x;
   const tag = layout.isCluster && coordinatorOf(state) === id
@@ -61,7 +63,8 @@ export function brokerView(t, moment, id, card) {
 function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, card) {
   const { isCluster, isNarrow } = layout;
   const size = isNarrow ? 15 : 17;
-  const colour = !up ? "cut" : isZombie ? "differs" : leads || !isCluster ? "indigo" : "soft";
+  const colour = !up ? status.colour
+    : isZombie ? "differs" : leads || !isCluster ? "indigo" : "soft";
   const left = card.x + (isNarrow ? 7 : 12);
   const room = layout.titleEnd - left - 2;
   const title = t("stage.broker", { name });
@@ -78,7 +81,7 @@ function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, 
     ] : layout.head < TWO_LINES_FROM ? [
       glyph(up ? "broker" : "cross", left + 8, card.y + 14, 18, colour),
       label([title, status.text].filter(Boolean).join(" · "), left + 21, card.y + 14,
-        { weight: 700, anchor: "start", colour: up ? "ink" : "cut", max: card.w - 34 }),
+        { weight: 700, anchor: "start", colour: up ? "ink" : colour, max: card.w - 34 }),
     ] : [
       glyph(up ? "broker" : "cross", left + 12, middle, 28, colour),
       label([title, name], left + 30, middle - 8,

@@ -5,7 +5,7 @@ import { middleOf, rightOf } from "./geometry.js";
 import { tile } from "./groups.js";
 import { part } from "./parts.js";
 import { glyph, rect } from "./shapes.js";
-import { clientStatus, say, strong } from "./status.js";
+import { clientStatus, failure, say } from "./status.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
@@ -27,7 +27,7 @@ function producerLines(t, moment, id) {
     zombie && say(t, "stage.txn.zombie", "cut"),
     say(t, `stage.txn.${status}`, status === "fenced" || status === "failed" ? "cut"
       : status === "idle" ? "soft" : "indigo", { n }),
-    ...last?.error && last.fate !== "dropped" ? [strong(last.label, "differs")]
+    ...last?.error && last.fate !== "dropped" ? [failure(last)]
       : usual.filter(({ colour }) => colour === "cut" || colour === "differs"),
   ];
 }
@@ -55,18 +55,23 @@ function consumerLines(t, moment, id) {
     moment.cast.transactional.size === 0 // the short form would seem to be about offsets
       ? { text: isolation, short: t("stage.role.consumer"), colour: "soft" }
       : { text: isolation, short: isolation.replace("read_", ""), colour: "ink" },
-    isHeldBack(state, id) && say(t, "stage.reader.held", "differs"),
+    isHeldBack(state, id) && say(t, "stage.reader.held", "ink"),
     // A member's partitions matter less here than what it has read.
     ...usual.sort((a, b) => Number(!a.isStrong) - Number(!b.isStrong)),
   ];
 }
 
-/** @type {(t: Translate, moment: Moment, id: string) => Words[]} */
+/**
+ * Returns the few things that matter now, however much room the tile has.
+ * @type {(t: Translate, moment: Moment, id: string) => Words[]}
+ */
 function linesOf(t, moment, id) {
   const { state, cast } = moment;
   const actor = state.actors.get(id);
   if (!actor) return [];
-  if (!cast.uses.has("transactions")) return clientStatus(t, moment, id);
+  if (!cast.uses.has("transactions")) {
+    return clientStatus(t, moment, id).slice(0, cast.uses.has("lesson") ? 2 : 3);
+  }
   if (!actor.up && !state.members.has(id)) return [say(t, "stage.member.crashed", "soft")];
   const lines = (cast.producers.includes(id) ? producerLines : consumerLines)(t, moment, id);
   return lines.flatMap((each) => each || []);

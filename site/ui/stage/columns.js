@@ -17,8 +17,8 @@ export class Columns {
   /**
    * @param {Layout} layout
    * @param {Log[]} logs
-   * @param {{ focus: number[], first: number | null }} view the offsets to keep in view, unless
-   *   the reader has paged to a first column
+   * @param {{ focus: number[], first: number | null, flagged?: number[] }} view the offsets to keep
+   *   in view, unless the reader has paged to a first column; and those that flags point at
    */
   constructor(layout, logs, view) {
     const { slots } = this.layout = layout;
@@ -37,10 +37,13 @@ export class Columns {
       all.push({ from: joined[0]?.from ?? offset, to: offset });
     }
     let next = Math.max(end, (offsets.at(-1) ?? -1) + 1);
-    for (; all.length < slots; next++) all.push({ from: next, to: next });
+    // A flag that names the offset after the last record needs a column to point at.
+    const least = Math.max(slots, all.length + Number(view.flagged?.includes(next) ?? false));
+    for (; all.length < least; next++) all.push({ from: next, to: next });
 
     const last = all.length - slots;
-    const focus = view.focus.map((offset) => this.indexOf(offset));
+    const pointedAt = view.flagged?.filter((offset) => view.focus.includes(offset - 1)) ?? [];
+    const focus = [...view.focus, ...pointedAt].map((offset) => this.indexOf(offset));
     const [low, high] = focus.reduce(([a = 0, b = 0], i) => [Math.min(a, i), Math.max(b, i)],
       [last, 0]);
     /** the index of the first column in view */
@@ -74,5 +77,16 @@ export class Columns {
     const slot = this.indexOf(offset) - this.first;
     const side = slot < 0 ? -1 : slot > slots ? 1 : 0;
     return { x: start + (side === 0 ? slot : side < 0 ? 0 : slots) * pitch, side };
+  }
+
+  /**
+   * Returns the middle of an offset's column. One outside the view is held at its edge too.
+   * @param {number} offset
+   */
+  middle(offset) {
+    const { slots, pitch } = this.layout;
+    const { x, side } = this.boundary(offset);
+    if (this.indexOf(offset) >= this.first + slots) return { x, side: 1 };
+    return { x: side === 0 ? x + pitch / 2 : x, side };
   }
 }

@@ -21,7 +21,7 @@ import { measure } from "./text.js";
 
 /** @type {Record<Transaction["state"], Chip["kind"]>} */
 const STATES = { Empty: "note", Ongoing: "open", PrepareCommit: "waiting",
-  PrepareAbort: "waiting", CompleteCommit: "ok", CompleteAbort: "lost" };
+  PrepareAbort: "waiting", CompleteCommit: "ok", CompleteAbort: "note" };
 const HEAD = 23;
 const LINE = 15;
 const RULE = 5;

@@ -1,12 +1,14 @@
 // The state as sentences, for those who cannot see the stage.
 
+import { troublesOf } from "./broker-status.js";
 import { describePlacements } from "./chain.js";
 import { isHeldBack } from "./clients.js";
 import { describeCoordinator, hindranceOf } from "./conditions.js";
 import { unreadOf } from "./overview.js";
 import { describeLookups } from "./lookup.js";
+import { missedBy } from "./missed.js";
 import { describeFetches } from "./sizes.js";
-import { isSentAgain, standingWord, troublesOf } from "./status.js";
+import { isSentAgain, standingWord } from "./status.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { State } from "../player/recording.js" */
@@ -19,11 +21,13 @@ const MAX_RECORDS = 20;
  * Lists the records that each consumer holds, or has skipped.
  * @type {(t: Translate, state: State, field: "polled" | "skipped") => string[]}
  */
-function describeReads(t, { actors, reads, records }, field) {
+function describeReads(t, state, field) {
+  const { actors, reads, records } = state;
   const marked = [...reads.values()].filter((read) => read[field]);
-  return [...actors].flatMap(([id, { name }]) => {
-    const own = marked.filter(({ actor }) => actor === id).slice(-MAX_RECORDS);
-    const list = own.map(({ record }) => records.get(record)?.name).join(", ");
+  return [...actors].flatMap(([id, { name, role }]) => {
+    const own = [...marked.filter(({ actor }) => actor === id).map(({ record }) => record),
+      ...field === "skipped" && role === "consumer" ? missedBy(state, id) : []].slice(-MAX_RECORDS);
+    const list = own.map((record) => records.get(record)?.name).join(", ");
     return own.length > 0 ? t(`stage.say.${field}`, { name, list }) : [];
   });
 }

@@ -13,9 +13,10 @@ import { part } from "./parts.js";
 /**
  * @typedef {object} Flag
  * @property {string} id the same at every moment
- * @property {number} offset it stands on the boundary before this
+ * @property {number} offset
  * @property {string[]} texts from the longest to the shortest
- * @property {-1 | 1} side which way it flies, if there is room
+ * @property {-1 | 0 | 1} side which way it flies from the boundary before its offset, if there is
+ *   room; with 0 it hangs under that offset
  * @property {boolean} isAbove
  * @property {string} colour
  * @property {boolean} isSolid
@@ -82,7 +83,7 @@ export function flagsOf(t, { state, cast, layout, event }, { row, replica, parti
 
   const here = (/** @type {{ partition: string }} */ each) => each.partition === replica.partition;
   for (const { group, offset } of [...state.pendingCommits.values()].filter(here)) {
-    flags.push({ id: `pending ${group}`, offset: Number(offset), side: 1, isAbove: false,
+    flags.push({ id: `pending ${group}`, offset: Number(offset), side: 0, isAbove: false,
       colour: "indigo", isSolid: false, isDashed: true, group,
       texts: [t("stage.flag.pending", { offset })] });
   }
@@ -91,7 +92,7 @@ export function flagsOf(t, { state, cast, layout, event }, { row, replica, parti
     const forms = [t("stage.flag.committed", { offset }),
       t("stage.flag.committed.short", { offset }), `${offset}`];
     const named = hasSeveralGroups ? forms.map((form) => `${cast.fit(group, NAME)}: ${form}`) : [];
-    flags.push({ id: `committed ${group}`, offset: Number(offset), side: -1, isAbove: false,
+    flags.push({ id: `committed ${group}`, offset: Number(offset), side: 0, isAbove: false,
       colour: "indigo", isSolid: false, group, texts: [...named, ...forms] });
   }
   return flags;
@@ -101,7 +102,7 @@ export function flagsOf(t, { state, cast, layout, event }, { row, replica, parti
 export function positionFlag(t, { position, standing }) {
   const offset = Number(position);
   const texts = [t("stage.flag.position", { offset }), t("stage.flag.position.short", { offset })];
-  return { id: "position", offset, texts, side: 1, isAbove: false, isSolid: true,
+  return { id: "position", offset, texts, side: 0, isAbove: false, isSolid: true,
     colour: standing === "stale" ? "cut" : "indigo" };
 }
 
@@ -114,8 +115,9 @@ function spread(flags, from, to) {
   row.forEach((each, i) => {
     const { x, w, side } = each;
     const [low, high] = [row[i - 1]?.x ?? from, row[i + 1]?.x ?? to];
-    each.left = (side < 0 ? [x - w, x] : [x, x - w]).find((left) => left >= low && left + w <= high)
-      ?? clamp((row.length > 1 ? i === 0 : side > 0) ? high - w : low, x - w, x);
+    each.left = side === 0 ? x - w / 2
+      : (side < 0 ? [x - w, x] : [x, x - w]).find((left) => left >= low && left + w <= high)
+        ?? clamp((row.length > 1 ? i === 0 : side > 0) ? high - w : low, x - w, x);
   });
   let edge = from;
   for (const each of row) {
@@ -168,6 +170,18 @@ export function lineUp(flags, boundary, from, to) {
 }
 
 /**
+ * Lines up the flags that hang under a row, each pointing up at its offset if that is in view.
+ * @param {Flag[]} flags
+ * @param {Columns} columns
+ * @param {{ from: number, to: number, y: number, foot: number }} line foot is where the row ends
+ */
+export const hang = (flags, columns, { from, to, y, foot }) =>
+  lineUp(flags, (offset) => columns.middle(offset), from, to).map((each) => {
+    const hasTip = columns.middle(each.offset).side === 0;
+    return { ...each, y, hasTip, foot: hasTip ? foot : y };
+  });
+
+/**
  * Places a log's flags on its lines. A pole runs from foot to y.
  * @param {Translate} t
  * @param {Moment} moment
@@ -187,11 +201,12 @@ export function placeFlags(t, moment, log) {
     const from = (n === 0 ? row.overStart : !layout.isCluster && row.card.x + 3)
       || layout.start - 2;
     const to = y === null ? from : rightOf(row.card) - 3;
-    const foot = row.y + row.h + (n === 0 ? 4 : -6);
+    const bottom = row.y + row.h;
     const size = n === 0 ? 12 : row.flagSize ?? 12;
     const own = flags.filter((each) => lineOf(each) === n).map((each) => ({ ...each, size }));
+    if (n > 0) return hang(own, columns, { from, to, y: y ?? bottom + 4, foot: bottom - 2 });
     return lineUp(own, (offset) => columns.boundary(offset), from, to)
-      .map((each) => ({ ...each, y: y ?? row.y - 4, foot }));
+      .map((each) => ({ ...each, y: y ?? row.y - 4, hasTip: false, foot: bottom + 4 }));
   });
 }
 
@@ -212,7 +227,8 @@ export function flagsView({ columns, layout }, owner, flags, motion) {
   const still = [];
   for (const each of flags) {
     const old = motion.before?.offsets.get(`${owner} ${each.id}`) ?? each.offset;
-    const shift = clamp(columns.boundary(old).x - each.x, layout.area.x - each.left,
+    const { x } = each.side === 0 ? columns.middle(old) : columns.boundary(old);
+    const shift = clamp(x - each.x, layout.area.x - each.left,
       rightOf(layout.area) - each.left - each.w);
     if (old === each.offset) still.push(each);
     else motion.add(drawFlags([each]), [each.x, each.y], { shift });

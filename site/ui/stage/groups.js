@@ -102,7 +102,7 @@ export function tile(spec, box) {
   const max = box.x + box.w - reserved - left - padding + 2;
   const most = Math.floor((box.h - (isLarge ? 26 : 19)) / pitch);
   const split = lines.flatMap((words) => words.split ?? words);
-  const shown = split.length <= most ? split : lines.slice(0, most);
+  const shown = split.length <= Math.min(most, lines.length + 1) ? split : lines.slice(0, most);
   const top = box.y + box.h / 2 - pitch / 2 * (isSteady ? most : shown.length) - 0.5;
   const small = icon ? "" : mark || corner;
   const size = isLarge ? 16 : icon ? 14 : 13;

@@ -41,11 +41,11 @@ const pair = () => ["tea", "rice"].map((value, i) => cell({ value, tint: `tint-$
  * @param {number} side
  */
 function flagged(text, colour, isSolid, side, isDashed = false) {
-  const [x, y] = [side < 0 ? X + 56 : X, Y + side * 31];
-  const left = Math.max(Math.min(x - (isSolid && side > 0 ? 0 : flagWidth(text)),
+  const [x, y] = [X + (side < 0 ? 56 : 28), Y + side * 31];
+  const left = Math.max(Math.min(x - flagWidth(text) / (side < 0 ? 1 : 2),
     WIDTH - 1 - flagWidth(text)), 1);
   const { pole, banner } = flag({ text, colour, isSolid, isDashed },
-    { x, foot: Y - side * 14, y, left });
+    { x, foot: Y + 14, y, left, hasTip: side > 0 });
   return [pair(), pole, banner];
 }
 
@@ -68,11 +68,12 @@ function consumerMarks(t) {
     marks.map((mark, i) => markView(t, mark, { x: X - 63 + 66 * i, y: 18, w: 60, h: 30 }))];
   const text = t("stage.flag.position", { offset: 1 });
   const { pole, banner } = flag({ text, colour: "indigo", isSolid: true },
-    { x: X, foot: 15, y: 62, left: WIDTH - 6 - flagWidth(text) });
+    { x: X + 33, foot: 45, y: 62, left: WIDTH - 6 - flagWidth(text), hasTip: true });
   return {
     position: [strip({ kind: "processed" }, { kind: "next" }), pole, banner],
     reads: strip({ kind: "processed" }, { kind: "polled", tint: "tint-1" }),
     redone: strip({ kind: "repeated", times: 2 }, { kind: "again" }),
+    replayed: strip({ kind: "replayed", times: 2 }, { kind: "next" }),
     skipped: strip({ kind: "skipped" }, { kind: "dropped" }),
     card: tile({ name: "k1", look: "plain", icon: "consumer", lines: [
       { text, colour: "indigo", isFlag: true }, say(t, "stage.status.processed", "same", { n: 1 }),
@@ -132,8 +133,8 @@ function transactionMarks(t) {
     stable: flagged(["lso", "hw", "end"].map((name) => t(`stage.bound.${name}.short`))
       .join(" = ").concat(" 2"), "ink", true, -1),
     isolation: client("kitchen", "plain", { text: "read_committed", colour: "ink" },
-      say(t, "stage.reader.held", "differs"),
-      say(t, "stage.reader.dropped", "cut", { records: "tea", n: 1 })),
+      say(t, "stage.reader.held", "ink"),
+      say(t, "stage.reader.dropped", "ink", { records: "tea", n: 1 })),
     transactional: client("till", "plain", epoch, open),
     zombie: client("till", "out", epoch, say(t, "stage.txn.zombie", "cut"), open),
     state: [rect({ ...box, y: 2, h: HEIGHT - 4 }, 10, "sheet", "line"),
@@ -228,7 +229,7 @@ function marks(t) {
       committed: flagged(t("stage.flag.committed", { offset: 1 }), "indigo", false, 1),
       overview: overviewBar({ end: 100, kept: [0, 100], unread: [30, 100], shown: [85, 100],
         repeated: [[15, 30]],
-        flags: [{ id: "", offset: 30, texts: [t("stage.flag.position", { offset: 30 })], side: 1,
+        flags: [{ id: "", offset: 30, texts: [t("stage.flag.position", { offset: 30 })], side: 0,
           isAbove: false, colour: "indigo", isSolid: true }] },
       { x: 4, y: Y - 16, w: WIDTH - 8, h: 10 }),
       batch: [pair(), line([[X - 50, Y - 21], [X - 50, Y - 24], [X + 50, Y - 24], [X + 50, Y - 21]],
@@ -244,7 +245,7 @@ function marks(t) {
       request: message("request", "fetch 2"),
       waiting: message("waiting", t("stage.waits", { what: "tea" })),
       ok: message("ok", "ack"),
-      error: message("error", "error 19"),
+      error: message("error", t("key.error.example")),
       dropped: message("dropped", t("stage.dropped", { label: "ack" })),
       fault: message("fault", t("stage.status.off")),
     },

@@ -61,7 +61,7 @@ const LOCAL = { append: "append", park: "waiting", refuse: "error", timeout: "er
   crash: "fault", damage: "fault", isolate: "fault", truncate: "lost", skip: "lost",
   heal: "restart", elect: "elect", group: "group", freeze: "frozen", thaw: "restart",
   evict: "lost", "poll-timeout": "error", begin: "open", transaction: "open",
-  "txn-timeout": "error", fence: "error", filter: "lost", effect: "effect",
+  "txn-timeout": "error", fence: "error", effect: "effect",
   "txn-failed": "error", unstable: "waiting", kill: "fault", wipe: "fault", fault: "fault",
   "controller-down": "fault", "fence-broker": "error", offline: "error", zombie: "error",
   fail: "error", block: "waiting", lost: "lost" };
@@ -129,6 +129,12 @@ const labelWidth = ({ label, below = "", icon, room = Infinity }, size) =>
 export const chipWidth = (chip, size = 13) => labelWidth(chip, size) + padding(chip, size);
 
 /**
+ * Drops the number from an error's label, such as "out of range (error 1)".
+ * @param {string} text
+ */
+export const withoutNumber = (text) => text.replace(/ \(error -?\d+\)$/, "");
+
+/**
  * Shortens a chip's label until the chip is at most max wide. A list keeps its first name.
  * @param {Chip} chip
  * @param {number} max
@@ -140,12 +146,13 @@ export function fitChip(chip, max, size = 13) {
     && /^([^,]+), ([^+\u2026]+)$/.exec(chip.label) || [];
   const text = [chip.label, others && `${first} +${others.split(", ").length}`]
     .find((each) => each && measure(each, size) <= room * SQUEEZE);
-  return { ...spec, room, label: text ?? fit(chip.label, room, size) };
+  return { ...spec, room, label: text ?? fit(withoutNumber(chip.label), room, size) };
 }
 
 /**
  * Returns the forms of a message's chip that are at most max wide, the fullest first. A label that
- * would be cut takes two lines, or keeps its first word, or becomes an icon. Only names are cut.
+ * would be cut takes two lines, or keeps its first word, or becomes an icon. Only names are cut,
+ * and an error loses its number before its words.
  * @param {Chip} whole
  * @param {number} max
  * @param {number} size
@@ -155,15 +162,17 @@ export function chipForms(whole, max, size) {
   const spec = fitChip(whole, max, size);
   if (!spec.label.endsWith("…")) return [spec];
   const fits = (/** @type {string} */ text) => measure(text, size) <= spec.room * SQUEEZE;
-  const words = whole.label.split(" ");
+  const words = withoutNumber(whole.label).split(" ");
   const wrapped = words.map((_, i) =>
     ({ ...spec, label: words.slice(0, i).join(" "), below: words.slice(i).join(" ") }))
-    .filter(({ label, below }) => fits(label) && fits(below)).slice(0, 1);
+    .filter(({ label, below }) => fits(label) && fits(below))
+    .sort((a, b) => labelWidth(a, size) - labelWidth(b, size)).slice(0, 1);
   if (whole.kind === "data" && !whole.isMarker) return [...wrapped, spec];
   const [first = ""] = words;
   const icon = CHIPS[whole.kind][3] ?? "mail";
+  const keepsWord = whole.kind !== "error" && fits(first); // "out" would not name an error
   return [...wrapped,
-    fits(first) ? { ...spec, label: first } : { ...spec, label: "", icon, isTight: true }];
+    keepsWord ? { ...spec, label: first } : { ...spec, label: "", icon, isTight: true }];
 }
 
 /**
@@ -307,13 +316,16 @@ export const flagHeight = (size = 12) => size > 12 ? 26 : 16;
  * Draws a flag on a pole, which stands at x from foot to y. The flag starts at left.
  * @param {{ text: string, colour: string, isSolid: boolean, isDashed?: boolean, size?: number }}
  *   spec text is "" for a bare pole
- * @param {{ x: number, foot: number, y: number, left: number }} at
+ * @param {{ x: number, foot: number, y: number, left: number, hasTip?: boolean }} at hasTip: the
+ *   pole is an arrow that points up at its foot
  */
-export function flag({ text, colour, isSolid, isDashed, size = 12 }, { x, foot, y, left }) {
+export function flag({ text, colour, isSolid, isDashed, size = 12 }, at) {
+  const { x, foot, y, left, hasTip } = at;
   const w = flagWidth(text, size);
   const height = flagHeight(size);
   return {
-    pole: line([[x, foot], [x, y], [text ? left + w / 2 : x, y]], colour, 2),
+    pole: [line([[x, foot + (hasTip ? 4 : 0)], [x, y], [text ? left + w / 2 : x, y]], colour, 2),
+      hasTip && path(`M${x} ${foot}l6 7h-12z`, colour, "none", { "data-tip": text })],
     banner: text && [rect({ x: left, y: y - height / 2, w, h: height }, 3,
       isSolid ? colour : "sheet", colour, isDashed ? DASHED : {}),
       label(text, left + w / 2, y, { size, colour: isSolid ? "sheet" : colour, weight: 600 })],

@@ -115,10 +115,9 @@ export class Moment {
     /** where the reader is in that log, or else another consumer */
     this.place = places.find(({ actor }) => actor === this.reader) ?? places[0];
 
-    this.columns = this.fillLogs(viewpoint);
-
     /** @type {Map<string, Seat>} */
     this.seats = new Map(layout.seats(this).filter(([id]) => !cast.absent.has(id)));
+    this.columns = this.fillLogs(viewpoint);
     const { from, to, fate } = this.shown ?? {};
     this.hasCoordinator = cast.coordinator !== ""
       && (layout.keepsCoordinator || [from, to].includes(cast.coordinator));
@@ -156,8 +155,23 @@ export class Moment {
         && from === this.place?.actor && AT_POSITION.includes(kind))) {
       focus.push(Number(this.place.position) - 1);
     }
-    return new Columns(layout, this.logs,
-      { focus: selected ? [Number(selected.offset)] : focus, first: viewpoint.first });
+    return new Columns(layout, this.logs, { focus: selected ? [Number(selected.offset)] : focus,
+      first: viewpoint.first, flagged: this.flaggedOffsets() });
+  }
+
+  /**
+   * Returns the offsets that a committed offset or a position on a strip names, in these logs.
+   * A log that fits the view needs none: it keeps its first record, and a flag beyond it says "›".
+   * @protected
+   */
+  flaggedOffsets() {
+    const { state: { commits, pendingCommits, assignments }, cast, layout, seats, logs } = this;
+    if (!cast.uses.has("assignments") || cast.extent <= layout.slots) return [];
+    const positions = [...assignments.values()].filter(({ actor }) => seats.get(actor)?.strips)
+      .map(({ partition, position }) => ({ partition, offset: position ?? NaN }));
+    return [...commits.values(), ...pendingCommits.values(), ...positions]
+      .filter(({ partition }) => logs.some(({ replica }) => replica.partition === partition))
+      .map(({ offset }) => Number(offset));
   }
 
   /**

@@ -33,7 +33,8 @@ export function unreadOf({ replicas, partitions }, { partition, position }) {
  */
 function repeatedSpans({ reads, records }, partition) {
   const offsets = [...reads.values()]
-    .filter(({ repeated, record }) => repeated && records.get(record)?.partition === partition)
+    .filter(({ repeated, replayed }) => repeated && !replayed)
+    .filter(({ record }) => records.get(record)?.partition === partition)
     .map(({ offset }) => Number(offset)).sort((a, b) => a - b);
   /** @type {[number, number][]} */
   const spans = [];

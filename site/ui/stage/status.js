@@ -3,6 +3,8 @@
 import { h } from "../dom.js";
 import { hindranceOf } from "./conditions.js";
 import { around } from "./geometry.js";
+import { withoutNumber } from "./marks.js";
+import { missedBy } from "./missed.js";
 import { eventsSinceRestart } from "./restart.js";
 import { glyph, label, rect } from "./shapes.js";
 import { measure } from "./text.js";
@@ -11,6 +13,9 @@ import { measure } from "./text.js";
 /** @import { Translate } from "../types.js" */
 /** @import { Words } from "./lessons.js" */
 /** @import { Moment } from "./moment.js" */
+
+/** The kinds of events in which a consumer gets or processes records. */
+const WORK = ["fetch", "process", "repeat"];
 
 /** @type {(text: string, colour: string) => Words} */
 export const strong = (text, colour) => ({ text, colour, isStrong: true });
@@ -23,6 +28,13 @@ export const say = (t, key, colour, values) => {
   const text = t(key, values);
   return { ...strong(text, colour), short: t(`${key}.short`, values) || text };
 };
+
+/**
+ * Names the error of a response.
+ * @type {(response: { label: string }) => Words}
+ */
+export const failure = ({ label: text }) =>
+  ({ ...strong(text, "differs"), short: withoutNumber(text) });
 
 /**
  * Draws a line, in its short form if the whole does not fit.
@@ -65,7 +77,7 @@ export function coordinatorTag(t, [x, y], max) {
 }
 
 /** @type {(t: Translate, state: Moment["state"], id: string) => Words | null} */
-function hindrance(t, state, id) {
+export function hindrance(t, state, id) {
   const [text, ...short] = hindranceOf(t, state, id);
   return text ? { ...strong(text, "differs"), short } : null;
 }
@@ -136,59 +148,6 @@ function timesOf({ reads }, id) {
     if (actor === id && processed > 0) times.set(record, (times.get(record) ?? 0) + processed);
   }
   return times;
-}
-
-/**
- * Says why a replica neither leads nor follows, in Kafka mode.
- * @param {Translate} t
- * @param {Moment["state"]} state
- * @param {Moment["logs"][number]["replica"] | undefined} replica
- * @returns {Words | null}
- */
-export function troublesOf(t, { actors, partitions, replicas }, replica) {
-  const { actor = "", partition = "", role } = replica ?? {};
-  const { killed, stopped, fenced } = actors.get(actor) ?? {};
-  const { elr, leaderless } = partitions.get(partition) ?? {};
-  if (!elr || role === "leader" || role === "in-sync" && !leaderless) return null;
-  if (role === "zombie") return say(t, "stage.status.zombie", "differs");
-  const isEligible = elr.includes(actor) && replicas.size > partitions.size; // it has rivals
-  const isDown = role === "offline";
-  const [first = t("stage.status.lagging"), second] = [
-    isDown && (killed ? "killed" : stopped ? "stopped" : "off"), isEligible && "eligible",
-    fenced && !stopped && "fenced", leaderless && !isDown && "leaderless",
-  ].flatMap((name) => name ? t(`stage.status.${name}`) : []);
-  return { ...strong(second ? `${first} · ${second}` : first, isDown ? "cut" : "differs"),
-    short: isDown && isEligible ? [`${first} · ELR`, t("stage.status.eligible")] : first };
-}
-
-/**
- * @param {Translate} t
- * @param {Moment} moment
- * @param {string} id
- * @returns {Words}
- */
-export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
-  const { up = true, isolated = false } = state.actors.get(id) ?? {};
-  const troubles = troublesOf(t, state, logs.find(({ row }) => row.broker === id)?.replica);
-  if (troubles) return troubles;
-  if (!up) {
-    const cause = cast.recent(id, count, 50).find(({ kind }) => ["stop", "crash"].includes(kind));
-    return strong(t(cause?.kind === "stop" ? "stage.status.stopped" : "stage.status.off"), "cut");
-  }
-  const partition = logs[0]?.partition;
-  if (!partition || !layout.isCluster) {
-    const name = cast.topics.size > 1 ? "" : partition?.topic ?? "";
-    return { text: name && t("stage.topic", { name }), short: name, colour: "soft" };
-  }
-  if (partition.leader === id) {
-    const short = t("stage.leader.short");
-    const text = cast.uses.has("elect") ? t("stage.leader.long", partition) : short;
-    return { ...strong(text, "indigo"), short };
-  }
-  if (!partition.isr.includes(id)) return strong(t("stage.status.lagging"), "differs");
-  if (isolated) return strong(t("stage.status.isolated"), "differs");
-  return hindrance(t, state, id)
-    ?? { text: t("stage.follower.long"), short: t("stage.follower.short"), colour: "soft" };
 }
 
 /**
@@ -342,7 +301,7 @@ function outcome(t, moment, id) {
   const isOver = last.request === null && count >= recording.startOf(last.step + 1)
     && ![...state.waiting.values()].some(({ from }) => from === id);
   if (last.fate === "dropped" || isOver) return strong(t("stage.status.unanswered"), "ink");
-  if (last.error !== null) return strong(last.label, "differs");
+  if (last.error !== null) return failure(last);
   if (last.request !== null) {
     // A bare count would read as a total.
     const isAll = last.records.length === state.records.size;
@@ -365,7 +324,9 @@ function work(t, moment, id) {
   /** @type {(name: string, colour: string, records?: string[]) => Words | null} */
   const count = (name, colour, records = []) => about(t, moment,
     namesRecords ? `stage.reader.${name}` : `stage.status.${name}`, colour, records);
-  const again = about(t, moment, "stage.status.repeats", "differs", repeated);
+  const isHarmed = reads.some((read) => read.repeated && !read.replayed);
+  const repeatColour = isHarmed ? "differs" : "same";
+  const again = about(t, moment, "stage.status.repeats", repeatColour, repeated);
   const first = moment.state.records.get(repeated[0] ?? "")?.name;
   /** @param {"skipped" | "polled" | "processed" | "dropped" | "repeated"} field */
   const having = (field) => reads.filter((read) => read[field]).map(({ record }) => record);
@@ -373,8 +334,13 @@ function work(t, moment, id) {
   const dropped = last?.kind === "filter" ? last.records : [];
   const answer = [dropped.length > 0 ? before : last]
     .find((event) => event?.kind === "fetch" && event.request !== null);
-  const skipped = count("skipped", "cut", having("skipped"));
-  const hasJustRestarted = eventsSinceRestart(moment, id)?.every(({ kind }) => kind !== "fetch");
+  const skipped = count("skipped", "cut",
+    [...having("skipped"), ...uses.has("lost") ? missedBy(moment.state, id) : []]);
+  const hasJustRestarted = eventsSinceRestart(moment, id)
+    ?.every(({ kind }) => !WORK.includes(kind));
+  // A member's card has room for its position or its work: whichever has changed last.
+  const isPositionLast = moment.state.members.has(id) && moment.cast.recent(id, moment.count)
+    .find(({ kind }) => kind === "seek" || WORK.includes(kind))?.kind !== "seek";
   return [
     // There may be room for only one line, and what the restart skipped matters more.
     hasJustRestarted && !skipped ? strong(t("stage.status.restarted"), "ink") : null,
@@ -382,15 +348,16 @@ function work(t, moment, id) {
       text: t(n === 2 ? "stage.status.twice" : "stage.status.repeated", { records: first, n }) }
     : again,
     // Another member of its group has processed these as well.
-    again ? null : about(t, moment, "stage.status.shared", "differs", having("repeated")),
+    again ? null : about(t, moment, "stage.status.shared", repeatColour, having("repeated")),
     skipped,
-    answer?.error ? strong(answer.label, "differs") : null,
-    positions(t, moment, id),
+    answer?.error ? failure(answer) : null,
+    isPositionLast ? null : positions(t, moment, id),
     count("polled", "indigo", having("polled")),
     // A single fetch leaves no reads, only its events.
     reads.length > 0 ? null
       : count("read", "same", answer?.records.filter((record) => !dropped.includes(record))),
     n ? null : count("processed", "same", having("processed")),
-    count("dropped", "cut", reads.length > 0 ? having("dropped") : dropped),
+    count("dropped", "ink", reads.length > 0 ? having("dropped") : dropped),
+    isPositionLast ? positions(t, moment, id) : null,
   ];
 }

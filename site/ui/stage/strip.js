@@ -2,26 +2,30 @@
 // it has been sent, and its position.
 
 import { h } from "../dom.js";
-import { flagsView, lineUp, positionFlag } from "./flags.js";
+import { flagsView, hang, positionFlag } from "./flags.js";
 import { middleOf, rightOf } from "./geometry.js";
 import { tintOf } from "./marks.js";
+import { missedBy } from "./missed.js";
 import { part } from "./parts.js";
 import { eventsSinceRestart } from "./restart.js";
 import { DOTTED, glyph, label, line, rect } from "./shapes.js";
 import { SQUEEZE, measure } from "./text.js";
 
+/** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Strip } from "./layout.js" */
 /** @import { Moment } from "./moment.js" */
 /** @import { Motion } from "./motion.js" */
 
+/** @typedef {StoryTables["reads"]} Read */
 /**
  * @typedef {object} Mark
  * @property {keyof typeof LOOKS} kind
  * @property {string} [record]
  * @property {string} [tint] of a record that the consumer holds
  * @property {number} [times] how often it was processed
+ * @property {string} [former] the name of a lost record that it processed at the same offset
  */
 
 const LOOKS = {
@@ -31,27 +35,47 @@ const LOOKS = {
   processed: { fill: "same-bg", outline: "none", colour: "same", icon: "ok" },
   earlier: { fill: "sheet", outline: "hair", colour: "soft", icon: "ok" },
   repeated: { fill: "differs", outline: "none", colour: "sheet", icon: "error" },
+  replayed: { fill: "same-bg", outline: "same", colour: "same", icon: "ok" },
   again: { fill: "differs", outline: "none", colour: "sheet", icon: "error" },
   skipped: { fill: "cut-bg", outline: "cut", colour: "cut", icon: "cross" },
   dropped: { fill: "wash", outline: "none", colour: "ink", icon: "cross" },
 };
 const ICON = 18;
+/** The least height of one of two marks in a column. */
+const HALF = 14;
 
 /**
  * @param {Translate} t
  * @param {Mark} mark
  * @param {Box} box
  */
-export function markView(t, { kind, tint, times }, box) {
+export function markView(t, mark, box) {
+  const { kind, times, former } = mark;
+  const name = kind === "replayed" ? "repeated" : kind;
+  const text = kind === "unread" ? "" : t(`stage.read.${name}`, { n: times });
+  if (!former) return plateView(mark, text, box);
+  // The upper half is about the record in the log, which is above it.
+  const half = { ...box, h: Math.max(box.h / 2 - 1, HALF) };
+  return [plateView(mark, text, { ...half, y: middleOf(box) - half.h - 1 }),
+    plateView({ kind: "processed" }, t("stage.reader.processed", { records: former }),
+      { ...half, y: middleOf(box) + 1 }, false)];
+}
+
+/**
+ * @param {Mark} mark
+ * @param {string} text
+ * @param {Box} box
+ * @param {boolean} mayOmitText if it is too long, in favour of the icon
+ */
+function plateView({ kind, tint }, text, box, mayOmitText = true) {
   const { fill, outline, colour, icon } = LOOKS[kind];
-  const text = kind === "unread" ? "" : t(`stage.read.${kind}`, { n: times });
   const size = box.h >= 30 && box.w >= 76 ? 14 : 12;
   const weight = kind === "next" ? 400 : 700;
   const width = measure(text, size, weight);
   const hasIcon = icon !== "" && width + ICON + 6 <= box.w;
   const x = box.x + (box.w + (hasIcon ? ICON : 0)) / 2;
   const y = middleOf(box);
-  const isIconOnly = icon !== "" && width > (box.w - 2) * SQUEEZE;
+  const isIconOnly = mayOmitText && icon !== "" && width > (box.w - 2) * SQUEEZE;
   return h("g", { "data-read": kind },
     rect(box, 7, tint ?? fill, outline),
     hasIcon && glyph(icon, x - width / 2 - 10, y, 14, colour),
@@ -80,30 +104,39 @@ function sourceOf({ state, logs, leader }, id, { index }) {
  * @returns {(Mark | null)[]}
  */
 export function marksOf(moment, id, strip) {
-  const { state, recording, columns } = moment;
+  const { state, recording, columns, cast } = moment;
   const { log, assignment } = sourceOf(moment, id, strip);
   const position = Number(assignment?.position ?? NaN);
   const reads = [...state.reads.values()].filter(({ actor, record }) =>
     actor === id && state.records.get(record)?.partition === log?.replica.partition);
   const doneSinceRestart = eventsSinceRestart(moment, id)
     ?.flatMap(({ kind, records }) => kind === "process" ? records : []);
-  return columns.shown.map(({ from, to }) => {
-    if (from < to) return null;
-    const read = reads.findLast(({ offset }) => Number(offset) === from);
+  /** @type {(read: Read | undefined) => Mark | undefined} */
+  const markOf = (read) => {
     const { record = "", processed: times = 0 } = read ?? {};
     if (read?.polled) return { kind: "polled", record, tint: tintOf(recording, record) };
     if (read?.skipped) return { kind: "skipped", record };
     if (read?.dropped && times === 0) return { kind: "dropped", record };
-    if (times > 1) return { kind: "repeated", record, times };
-    if (times === 1) {
-      const first = reads.find((each) => each.record === record && each.processed > 0);
-      if (first !== read) return { kind: "again", record };
-      const isEarlier = doneSinceRestart && !doneSinceRestart.includes(record);
-      return { kind: isEarlier ? "earlier" : "processed", record };
-    }
-    const standing = log?.copies.get(from)?.standing;
-    if (standing !== "synced" && standing !== "cached") return null;
-    return { kind: from === position ? "next" : "unread" };
+    if (times > 1) return { kind: read?.replayed ? "replayed" : "repeated", record, times };
+    if (times === 0) return undefined;
+    const first = reads.find((each) => each.record === record && each.processed > 0);
+    if (first !== read) return { kind: "again", record };
+    const isEarlier = doneSinceRestart && !doneSinceRestart.includes(record);
+    return { kind: isEarlier ? "earlier" : "processed", record };
+  };
+  const missed = cast.uses.has("lost") ? missedBy(state, id) : [];
+  return columns.shown.map(({ from, to }) => {
+    if (from < to) return null;
+    const { record, standing } = log?.copies.get(from) ?? {};
+    const here = reads.filter(({ offset }) => Number(offset) === from);
+    const isIntact = standing === "synced" || standing === "cached";
+    /** @type {Mark | null} */
+    const mark = markOf(here.findLast((read) => !isIntact || read.record === record))
+      ?? (record && missed.includes(record) ? { kind: "skipped", record }
+      : from === position ? { kind: "next" } : isIntact ? { kind: "unread" } : null);
+    const former = isIntact && here.findLast((read) => read.record !== record && read.processed);
+    return mark && former ? { ...mark, former: state.records.get(former.record)?.name ?? "" }
+      : mark;
   });
 }
 
@@ -119,9 +152,8 @@ export function placePosition(t, moment, id, strip) {
   const { assignment } = sourceOf(moment, id, strip);
   if (!assignment || assignment.position === null) return [];
   const spec = { ...positionFlag(t, assignment), size: strip.flagSize };
-  const placed = lineUp([spec], (offset) => columns.boundary(offset), layout.start - 2,
-    rightOf(layout.area) - 3);
-  return placed.map((each) => ({ ...each, y: strip.flag, foot: strip.y - 3 }));
+  return hang([spec], columns, { from: layout.start - 2, to: rightOf(layout.area) - 3,
+    y: strip.flag, foot: strip.y + strip.h - 3 });
 }
 
 /**

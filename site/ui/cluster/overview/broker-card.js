@@ -57,8 +57,9 @@ export function brokerView(scene, id, card) {
   const { t, cast, state, layout: { head, isFolded, isSimplified } } = scene;
   const trouble = troubleOf(scene, id);
   const isDown = state.actors.get(id)?.up === false;
+  // A clean shutdown is no damage.
   const troubleColour = isDown ? "cut" : "differs";
-  const colour = trouble ? troubleColour : "soft";
+  const colour = trouble && !trouble.startsWith("stop") ? troubleColour : "soft";
   const isRoomy = card.w >= ROOMY_FROM;
   const pad = Math.min(8, card.w / 16);
   const left = card.x + pad + (isRoomy ? 29 : 0);

@@ -203,6 +203,11 @@ function slotsFor({ names, uses, extent, brokers }, room, isCompact, widths) {
   // An empty segment, or a position at the log end, needs the slot after the last record.
   const wanted = extent + (uses.has("segments") || uses.has("assignments") ? 1 : 0);
   const most = Math.max(least, widths.most);
+  // Slightly narrower cells are better than a flag whose offset is out of view.
+  const narrowest = Math.max(least * 0.75, Math.min(widest + 2, least), 36);
+  if (uses.has("assignments") && extent * least <= room && wanted * narrowest <= room) {
+    return Math.max(2, wanted, Math.floor(room / most));
+  }
   return Math.max(2, clamp(wanted, Math.floor(room / most), Math.floor(room / least)));
 }
 

@@ -36,12 +36,19 @@ const WIDTHS = {
   batch: { least: 62, usual: 78 },
 };
 
+/**
+ * Counts a row's cells, and the empty one that its flag may point at.
+ * @param {CellRow} row
+ */
+const slotsOf = ({ cells, flag: mark }) =>
+  Math.max(1, cells.length + Number((mark?.at ?? 0) >= cells.length));
+
 /** @param {ServiceCard[]} versions */
 function cellsIn(versions) {
   const rows = versions.flatMap((card) => card.rows).filter((row) => "cells" in row);
   const cells = rows.flatMap((row) => row.cells);
   const isBatch = versions.some(({ id }) => id === "producers" || id === "log");
-  const most = Math.max(1, ...rows.map((row) => row.cells.length));
+  const most = Math.max(1, ...rows.map(slotsOf));
   const hasLongWords = cells.some(({ above, look }) => above || look === "lost");
   const ofOrders = hasLongWords ? WIDTHS.orderWithWords : WIDTHS.order;
   return { cells, most, widths: isBatch ? WIDTHS.batch : ofOrders };
@@ -73,7 +80,7 @@ const pitchOf = (size) => size.top + size.h + FOOT;
 /** @type {(row: CellRow | Table, size: CellSize) => number} */
 function rowHeight(row, size) {
   if ("entries" in row) return LABEL_HEIGHT + 3 + Math.max(row.entries.length, 1) * ENTRY_HEIGHT;
-  const lines = Math.max(1, Math.ceil(row.cells.length / size.perLine));
+  const lines = Math.ceil(slotsOf(row) / size.perLine);
   const flags = row.flag ? lines * FLAG_HEIGHT : 0;
   return (row.label ? LABEL_HEIGHT : 0) + lines * pitchOf(size) + flags;
 }
@@ -86,7 +93,7 @@ export const serviceHeight = ({ rows }, size) => TITLE_HEIGHT + 5
 function cellView({ caption, tint, look, isDone, isMarker, isMarked, ...words }, box) {
   return h("g", null,
     caption && label(caption, box.x + box.w / 2, box.y - 11, { colour: "soft", max: box.w }),
-    cell({ ...words, tint: `tint-${tint}`, look: look ?? "plain",
+    cell({ ...words, tint: tint < 0 ? "wash" : `tint-${tint}`, look: look ?? "plain",
       ...isMarker && { marker: "commit" },
       ...isDone && { outcome: "committed", verdicts: [words.word ?? ""] } }, box),
     isMarked && ringView(box));
@@ -101,20 +108,19 @@ function cellsView(row, size, area) {
     w: size.w,
     h: size.h,
   });
-  if (row.cells.length === 0) return rect(boxAt(0), 6, "none", "line", DOTTED);
-  const cells = row.cells.map((spec, index) => cellView(spec, boxAt(index)));
-  if (!row.flag) return cells;
+  const { length } = row.cells;
+  const cells = [row.cells.map((spec, index) => cellView(spec, boxAt(index))),
+    slotsOf(row) > length && rect(boxAt(length), 6, "none", "line", DOTTED)];
+  if (!row.flag || length === 0) return cells;
 
   const { text, at, isMarked } = row.flag;
-  const isAtEnd = at >= row.cells.length;
-  const box = boxAt(Math.min(at, row.cells.length - 1));
-  const x = isAtEnd ? rightOf(box) + CELL_GAP / 2 : box.x - CELL_GAP / 2;
+  const box = boxAt(Math.min(at, length));
+  const x = box.x + box.w / 2;
   const width = flagWidth(text);
-  const left = x - width >= area.x - PADDING / 2 ? x - width
-    : Math.min(x, rightOf(area) + PADDING / 2 - width);
+  const left = clamp(x - width / 2, area.x - PADDING / 2, rightOf(area) + PADDING / 2 - width);
   const y = box.y + box.h + 14;
   const { pole, banner } = flag({ text, colour: "indigo", isSolid: false },
-    { x, left, foot: box.y + box.h / 2, y });
+    { x, left, foot: box.y + box.h - 2, y, hasTip: true });
   const bannerBox = { x: left, y: y - flagHeight() / 2, w: width, h: flagHeight() };
   return [cells, h("g", null, pole, banner, isMarked && ringView(bannerBox))];
 }
