@@ -876,6 +876,11 @@ export interface StoryTables {
     completedMs?: Integer; exception?: string;
     /** In Kafka mode: its send, its callback and any loss or duplicate, unless it has simply arrived. */
     journey?: string;
+    /**
+     * In step mode: true if the log already has the same key and value from this producer, which
+     * has missed their ack or has processed its input again.
+     */
+    sentAgain?: boolean;
     /** True if its producer was killed before its callback ran. */
     abandoned?: boolean;
   };

@@ -71,7 +71,9 @@ test("red is for damage, and not for what was asked for", async () => {
     [false, open, "poll"],
     [false, open, "txn abort", "poll"],
     [false, "config mode=kafka", "stop A", "wait 5s"],
+    [false, "send tea", "consumer k", "fetch 0 --from k --max-bytes 10"],
     [true, "send tea", "crash"],
+    [true, "producer till --idempotent", "send tea --seq 0", "send rice --seq 0"],
   ]) assert.equal((await draw(lines.flat())).hasRed, hasRed, `${lines}`);
 });
 
@@ -81,6 +83,22 @@ test("an error loses its number before its words", () => {
   assert.equal(fitChip(chip, 170).label, "too few replicas");
   const [wrapped, least] = chipForms(chip, 70, 12);
   assert.deepEqual([wrapped.label, wrapped.below, least.icon], ["too few", "replicas", "error"]);
+});
+
+test("a single fetch that brings no record names its offset, and has no position", async () => {
+  const lines = ["send tea", "consumer k", "fetch 4 --from k"];
+  assert.deepEqual((await draw(lines)).words("actor", "consumer:k").slice(-2),
+    ["fetch 4", "out of range"]);
+  assert.ok(!(await draw(lines)).texts.some(({ name }) => name.startsWith("position")));
+});
+
+test("the picture says what only one side knows", async () => {
+  for (const [word, ...lines] of [
+    ["sent again", "send tea --drop ack", "send tea"],
+    ["commit not yet seen", "config replicas=2", "send tea", "replicate B", "replicate B"],
+    ["not committed", "config replicas=2", "send tea", "replicate B"],
+    ["thinks txn 1 is open", "producer till --transactional", "txn begin", "send tea", "wait 61s"],
+  ]) assert.ok((await draw(lines)).texts.some(({ name }) => name === word), word);
 });
 
 test("a member's card in a lesson says two things at most", async () => {

@@ -20,7 +20,9 @@ export class Records extends Stage {
     // Its frame looks like a batch, so it only appears where a retry needs it.
     if (!uses.has("duplicate")) uses.delete("windows");
     // A few sends to several brokers are a story about the brokers, which need the room.
-    if (brokers.length === 1 || uses.has("load")) uses.add("buffer-panel");
+    // So is a lesson with a group a story about that.
+    const isAboutGroup = uses.has("lesson") && uses.has("members");
+    if (brokers.length === 1 && !isAboutGroup || uses.has("load")) uses.add("buffer-panel");
     // The overview has the group. Here its committed offsets are enough.
     if (brokers.length > 1 && uses.has("load")) {
       uses.delete("members");

@@ -130,8 +130,10 @@ function headView(t, moment, card) {
   const [right, y] = [card.x + card.w - 12, card.y + layout.head / 2 + 1];
   const room = right - layout.buttonsEnd - 6;
   if (room < 60) return null;
+  // A recognised retry leaves no trace in the log, so it stays while a lesson points at it.
+  const subject = moment.key?.kind === "duplicate" ? moment.key : event;
   const local = cast.recent(leader, count)
-    .filter(({ to, step }) => to === null && step === event?.step);
+    .filter(({ to, step }) => to === null && step === subject?.step);
   const done = local.find(({ kind }) => !ON_LOG.includes(kind));
   // A refusal or a fault is over once the broker has appended again.
   const isOver = done && ["error", "fault"].includes(chipOf(done, recording).kind)
@@ -160,7 +162,9 @@ export function clientView(t, moment, id, seat, icons) {
   if (seat.hasChain) return lazyExtras.module?.chainView(t, moment, id, box, icon);
   if (!caption) return tileView(t, moment, id, seat, icon);
   const most = Math.max(Math.floor((caption.h - 16) / 15), 1);
-  const lines = clientStatus(t, moment, id).slice(0, most);
+  const all = clientStatus(t, moment, id);
+  const split = all.flatMap((words) => !words.isFlag && words.split || words);
+  const lines = split.length <= most ? split : all.slice(0, most);
   const showsRole = name !== role && lines.length < (layout.isNarrow ? 1 : most);
   if (showsRole) lines.unshift({ text: t(`stage.role.${role}`), colour: "soft" });
   const more = others > 0 ? ` +${others}` : "";
@@ -244,10 +248,14 @@ function nameView(t, box, up, title) {
  * @param {Box} box
  */
 export function legendView(t, { layout, cast: { uses }, logs }, box) {
-  const hasHollow = logs.some(({ copies }) => [...copies.values()]
+  const hollow = logs.filter(({ copies }) => [...copies.values()]
     .some(({ committed, standing }) => !committed && standing !== "lost"));
+  // A follower learns of a commit after its leader.
+  const isNews = hollow.length > 0 && hollow.every(({ replica }) => replica.role === "in-sync");
   const names = uses.has("disk") ? ["disk", "cache"] : [];
-  if (layout.isCluster && (hasHollow || !uses.has("lesson"))) names.push("uncommitted");
+  if (layout.isCluster && (hollow.length > 0 || !uses.has("lesson"))) {
+    names.push(isNews ? "untold" : "uncommitted");
+  }
   return part(layout, "legend", swatchesView, t, names, box);
 }
 
@@ -263,8 +271,8 @@ function swatchesView(t, names, { x, y, w }) {
       name === "disk" && [rect({ ...swatch, h: 9 }, 2, "tint-0", "soft"),
         rect({ ...swatch, y: swatch.y + 11, h: 2 }, 1, "soft")],
       name === "cache" && rect(swatch, 2, "tint-0", "soft", { "stroke-dasharray": "3 2" }),
-      name === "uncommitted" && [rect(swatch, 2, "sheet"), rect({ ...swatch, w: 4 }, 1, "tint-0"),
-        rect(swatch, 2, "none", "soft")],
+      (name === "uncommitted" || name === "untold") && [rect(swatch, 2, "sheet"),
+        rect({ ...swatch, w: 4 }, 1, "tint-0"), rect(swatch, 2, "none", "soft")],
       label(t(`stage.legend.${name}`), x + 24, swatch.y + 6,
         { colour: "soft", anchor: "start", max: w - 24 }),
     ];

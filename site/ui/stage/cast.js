@@ -178,7 +178,8 @@ export class Cast {
     this.partitions = [...this.created].filter((id) => busy.size === 0 || wanted.has(topicOf(id)));
     // The position of a consumer that gets all its records by single fetches.
     if (!["reads", "commits", "members"].some((name) => uses.has(name)) && ofKind("fetch")
-      .some(({ to, records }) => records.length > 0 && this.groups.get("")?.includes(to ?? ""))) {
+      .some(({ to, records, error }) => (records.length > 0 || error)
+        && this.groups.get("")?.includes(to ?? ""))) {
       uses.delete("assignments");
       this.read.clear();
     }
@@ -214,6 +215,7 @@ export class Cast {
       this.busy.add(topicOf(set.partition));
     }
     if (table === "lags") this.highestLag = Math.max(this.highestLag, Number(set.lag ?? 0));
+    if (table === "records" && set.sentAgain) this.uses.add("duplicates");
     if (table === "producers") this.transactional.add(id);
     if (table === "senders" && set.sendsDeadLetters) this.deadLetterProducers.add(id);
     if (table === "assignments" && set.partition) {

@@ -52,7 +52,7 @@ function smallLineOf({ state, cast, showsSequences }, copy) {
  */
 function duplicateWord(t, { state, cast, logs }, copy) {
   if (copy.duplicate) return t("stage.cell.duplicate");
-  if (!cast.uses.has("fail")) return "";
+  if (!cast.uses.has("fail") && !state.records.get(copy.record)?.sentAgain) return "";
   const copies = logs.find(({ id }) => id === copy.replica)?.copies.values() ?? [];
   return isSentAgain(state, copy, [...copies]) ? t("stage.cell.resent") : "";
 }

@@ -20,13 +20,17 @@ function producerLines(t, moment, id) {
   if (!producer) return [{ text: t("stage.role.producer"), short: "", colour: "soft" }, ...usual];
   const { status, zombie, epoch, count: n, transactionalId } = producer;
   const short = t("stage.epoch", { epoch });
+  const known = moment.state.transactions.get(transactionalId);
+  const isUnaware = status === "open" && !zombie && known?.state === "CompleteAbort"
+    && known.epoch > Number(epoch);
   const [last] = moment.cast.recent(id, moment.count, 1);
   return [
     epoch !== null && moment.cast.uses.has("epochs")
       && { text: `id ${transactionalId} · ${short}`, short, colour: "ink" },
     zombie && say(t, "stage.txn.zombie", "cut"),
-    say(t, `stage.txn.${status}`, status === "fenced" || status === "failed" ? "cut"
-      : status === "idle" ? "soft" : "indigo", { n }),
+    say(t, `stage.txn.${isUnaware ? "unaware" : status}`,
+      isUnaware || status === "fenced" || status === "failed" ? "cut" : status === "idle"
+        ? "soft" : "indigo", { n }),
     ...last?.error && last.fate !== "dropped" ? [failure(last)]
       : usual.filter(({ colour }) => colour === "cut" || colour === "differs"),
   ];

@@ -24,8 +24,9 @@ const leavesCached = ({ story }) => story.steps.some((events) =>
 export function chooseDetail({ uses, brokers }, recording, isSimplified) {
   const isKafkaMode = uses.has("controllers");
   const isDemo = recording.steps.length === 0 && recording.events.length > 0;
-  // Among brokers that fsync every write, a power cut is a story about leaders.
-  const hasPowerCut = uses.has("crash") && (isKafkaMode || brokers.length === 1);
+  // Among brokers that fsync every write, a power cut that spares one is a story about leaders.
+  const hasPowerCut = uses.has("crash") && (isKafkaMode || brokers.every((id) =>
+    recording.events.some(({ kind, from }) => kind === "crash" && from === id)));
   const hasDisk = !isSimplified || isDemo || hasPowerCut
     || ABOUT_DISK.some((kind) => uses.has(kind))
     || !isKafkaMode && leavesCached(recording);

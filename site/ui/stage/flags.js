@@ -59,7 +59,7 @@ function boundsOf(t, { lastStable, highWatermark, logEnd }, isCompact) {
  * @param {Moment} moment
  * @param {Log} log
  */
-export function flagsOf(t, { state, cast, layout, event }, { row, replica, partition }) {
+export function flagsOf(t, { state, cast, layout, event, key }, { row, replica, partition }) {
   const leads = partition.leader === row.broker;
   // In Kafka mode a dead broker has only an old checkpoint of its high watermark.
   const isDead = state.controllers.size > 0 && replica.role === "offline";
@@ -71,12 +71,14 @@ export function flagsOf(t, { state, cast, layout, event }, { row, replica, parti
     // A lesson with one broker flags only the place where a transaction holds readers back.
     const isHeldBack = Number(replica.lastStable) < Number(replica.highWatermark);
     if (!isSimplified) flags.push(...bounds);
-    else if (isHeldBack && bounds[0]) flags.push({ ...bounds[0], side: 1 });
+    else if ((isHeldBack || key?.kind === "txn-timeout") && bounds[0]) {
+      flags.push({ ...bounds[0], side: 1 });
+    }
   } else if (layout.isCluster && !isDead || event?.kind === "high-watermark"
     && cast.uses.has("watermark") && event.partitions.includes(replica.partition)) {
     const offset = Number(replica.highWatermark);
     const short = t("stage.flag.hw", { offset });
-    flags.push({ id: "hw", offset, side: -1, isAbove: true, colour: leads ? "ink" : "soft",
+    flags.push({ id: "hw", offset, side: 1, isAbove: true, colour: leads ? "ink" : "soft",
       isSolid: leads, texts: [t("stage.flag.watermark", { offset }), short] });
   }
   if (!leads || !cast.uses.has("assignments")) return flags;
@@ -116,7 +118,7 @@ function spread(flags, from, to) {
     const { x, w, side } = each;
     const [low, high] = [row[i - 1]?.x ?? from, row[i + 1]?.x ?? to];
     each.left = side === 0 ? x - w / 2
-      : (side < 0 ? [x - w, x] : [x, x - w]).find((left) => left >= low && left + w <= high)
+      : (side < 0 ? [x - w, x] : [x]).find((left) => left >= low && left + w <= high)
         ?? clamp((row.length > 1 ? i === 0 : side > 0) ? high - w : low, x - w, x);
   });
   let edge = from;

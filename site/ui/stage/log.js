@@ -93,7 +93,9 @@ function nameView(t, moment, { row, replica }) {
     ({ ...commit, lag: Math.max(Number(replica.highWatermark) - Number(commit.offset), 0) }))]
     .filter(({ partition }) => partition === replica.partition);
   const n = (lags.find((each) => each.group === group) ?? lags[0])?.lag;
-  const lag = n !== undefined && cast.uses.has("lag")
+  // Several groups have their lags in their own boxes.
+  const isShared = cast.uses.has("members") && new Set(lags.map((each) => each.group)).size > 1;
+  const lag = n !== undefined && cast.uses.has("lag") && !isShared
     && (!cast.uses.has("transactions") || cast.uses.has("members"))
     && (height >= 30 || row.flags.length > 0) && t("stage.lag", { n });
   const middle = y + Math.max(height / 2, lag ? 14 : 0);

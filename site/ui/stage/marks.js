@@ -64,7 +64,7 @@ const LOCAL = { append: "append", park: "waiting", refuse: "error", timeout: "er
   "txn-timeout": "error", fence: "error", effect: "effect",
   "txn-failed": "error", unstable: "waiting", kill: "fault", wipe: "fault", fault: "fault",
   "controller-down": "fault", "fence-broker": "error", offline: "error", zombie: "error",
-  fail: "error", block: "waiting", lost: "lost" };
+  fail: "error", block: "waiting", lost: "lost", reordered: "error" };
 
 /**
  * A recording may grow, so `next` is the first event that is still unread; -1 is the setup.

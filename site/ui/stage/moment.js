@@ -143,11 +143,15 @@ export class Moment {
     for (const log of this.logs) log.stray = strayOf(state, log.id);
     const records = new Set(this.key?.records.length ? this.key.records : recent.find((event) =>
       event.records.length > 0 && event.step === this.event?.step)?.records);
+    // Of much work, the part that was done twice matters.
+    const redone = this.key?.kind !== "process" ? []
+      : [...state.reads.values()].filter((read) => read.repeated && records.has(read.record));
+    const subjects = redone.length > 0 ? new Set(redone.map(({ record }) => record)) : records;
     const lookups = [...state.lookups.values()].flatMap(({ scanned }) => scanned);
     /** @type {number[]} */
     const focus = [];
     for (const [id, copy] of state.copies) {
-      const isAbout = records.has(copy.record) || lookups.includes(copy.batch ?? "");
+      const isAbout = subjects.has(copy.record) || lookups.includes(copy.batch ?? "");
       if (this.put(id, copy, viewpoint) && isAbout) focus.push(Number(copy.offset));
     }
     if (focus.length === 0 && this.place && cast.uses.has("assignments")

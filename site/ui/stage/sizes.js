@@ -35,9 +35,8 @@ function verdictOf(t, { waiting }, fetch) {
     .findLast(({ from, minBytes }) => from === fetch.actor && minBytes === fetch.minBytes);
   const bytes = parked?.bytes ?? fetch.bytes;
   const name = fetch.outcome ?? (parked ? "waiting" : "asked");
-  const colour = name === "oversized" || name === "expired" ? "differs" : "indigo";
   return { bytes, isAsked: name === "asked",
-    words: say(t, `stage.sizes.${name}`, colour, { ...fetch, bytes }) };
+    words: say(t, `stage.sizes.${name}`, "indigo", { ...fetch, bytes }) };
 }
 
 /**

@@ -206,7 +206,8 @@ function membership(t, moment, id) {
 }
 
 /** @param {StoryTables["records"] | undefined} record */
-const isLost = (record) => record?.acknowledged && record.unreadable?.code === "lost";
+const isLost = (record) => record?.acknowledged
+  && ["lost", "not-written"].includes(record.unreadable?.code ?? "");
 
 /**
  * Names a copy's standing. Beside the totals, "lost" is only for a record that they count.
@@ -227,8 +228,8 @@ export function standingWord(t, { totals, records }, { record, standing }) {
  * @param {StoryTables["copies"][]} copies of the same log
  */
 export function isSentAgain({ records }, copy, copies) {
-  const { producer, key, value } = records.get(copy.record) ?? {};
-  return copies.some(({ record, offset, standing }) => {
+  const { producer, key, value, sentAgain } = records.get(copy.record) ?? {};
+  return sentAgain || copies.some(({ record, offset, standing }) => {
     const earlier = records.get(record);
     if (!earlier?.exception || record === copy.record || standing === "lost") return false;
     return Number(offset) < Number(copy.offset) && earlier.producer === producer
@@ -311,6 +312,22 @@ function outcome(t, moment, id) {
   return sent && { ...sent, isStrong: false };
 }
 
+/**
+ * Names the error of a fetch. Where no position is drawn, it also says which offset has brought
+ * that error, or nothing.
+ * @type {(moment: Moment, answer: Moment["recording"]["events"][number]) => Words | null}
+ */
+function emptyAnswer({ cast, count }, answer) {
+  const request = cast.recent(answer.to ?? "", count).find(({ id }) => id === answer.request);
+  if (!request || answer.records.length > 0 || cast.uses.has("assignments")) {
+    return answer.error ? failure(answer) : null;
+  }
+  const words = answer.error ? failure(answer) : strong(answer.label, "ink");
+  const brief = withoutNumber(answer.label);
+  return { ...words, text: `${request.label}: ${brief}`, short: brief,
+    split: [strong(request.label, "ink"), words] };
+}
+
 /** @type {(t: Translate, moment: Moment, id: string) => (Words | null)[]} */
 function work(t, moment, id) {
   if (moment.isExcerpt) return [positions(t, moment, id)];
@@ -325,7 +342,9 @@ function work(t, moment, id) {
   const count = (name, colour, records = []) => about(t, moment,
     namesRecords ? `stage.reader.${name}` : `stage.status.${name}`, colour, records);
   const isHarmed = reads.some((read) => read.repeated && !read.replayed);
-  const repeatColour = isHarmed ? "differs" : "same";
+  // With transactions, only the log and the SMS show whether work was right or has done harm.
+  const doneColour = uses.has("transactions") ? "ink" : "same";
+  const repeatColour = isHarmed && doneColour === "same" ? "differs" : doneColour;
   const again = about(t, moment, "stage.status.repeats", repeatColour, repeated);
   const first = moment.state.records.get(repeated[0] ?? "")?.name;
   /** @param {"skipped" | "polled" | "processed" | "dropped" | "repeated"} field */
@@ -350,13 +369,13 @@ function work(t, moment, id) {
     // Another member of its group has processed these as well.
     again ? null : about(t, moment, "stage.status.shared", repeatColour, having("repeated")),
     skipped,
-    answer?.error ? failure(answer) : null,
+    answer ? emptyAnswer(moment, answer) : null,
     isPositionLast ? null : positions(t, moment, id),
     count("polled", "indigo", having("polled")),
     // A single fetch leaves no reads, only its events.
     reads.length > 0 ? null
       : count("read", "same", answer?.records.filter((record) => !dropped.includes(record))),
-    n ? null : count("processed", "same", having("processed")),
+    n ? null : count("processed", doneColour, having("processed")),
     count("dropped", "ink", reads.length > 0 ? having("dropped") : dropped),
     isPositionLast ? positions(t, moment, id) : null,
   ];

@@ -275,6 +275,9 @@ func (n *producerNarrator) answerProduce(e *entry, r event.Produce) {
 	case code != kerr.None:
 		n.words.sayError(e, code)
 	case e.fate == dropped:
+		for _, record := range e.records {
+			record.lostAck = true
+		}
 		e.text = n.words.say(
 			"The network drops the ack, so {0} cannot know that {1} has stored {2}.",
 			"ack หายระหว่างทาง {0} จึงไม่รู้ว่า {1} เก็บ {2} ไว้แล้ว",

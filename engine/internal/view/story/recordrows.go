@@ -24,6 +24,7 @@ type record struct {
 	partition *partition
 	copies    []*recordCopy // every copy that it has ever had
 	stale     replica.Set   // the replicas that have it in their stale list
+	lostAck   bool          // the network has dropped an ack of it
 
 	// These are the values that the row shows.
 	acknowledged bool
@@ -102,6 +103,7 @@ type recordRows struct {
 
 	byModel map[*model.Record]*record
 	byBatch map[*model.Batch][]*record
+	newest  map[[2]string]*record // by its producer's id and its name
 
 	// onReview is called for each record whose fate may have changed. The mode may replace it.
 	onReview func(*entry, *record)
@@ -118,6 +120,7 @@ func newRecordRows(c *common) *recordRows {
 		namer:              c.namer,
 		byModel:            map[*model.Record]*record{},
 		byBatch:            map[*model.Batch][]*record{},
+		newest:             map[[2]string]*record{},
 		onReview:           func(*entry, *record) {},
 		unacknowledgedLoss: lostWithoutAck,
 	}
@@ -164,10 +167,27 @@ func (rr *recordRows) addBatch(e *entry, b *model.Batch, by *actor) {
 		fields := rr.newFields(r, by, p.id, b.TimesMs[i], sequence)
 		if b.Marker != "" {
 			fields = append(fields, "marker", b.Marker)
+		} else if rr.noteSend(r, by) {
+			fields = append(fields, "sentAgain", true)
 		}
 		rr.tables.add(e, r.row(), fields...)
 		rr.byBatch[b] = append(rr.byBatch[b], r)
 	}
+}
+
+// noteSend reports whether a new record repeats one that is in the log: the application has missed
+// the ack of that one, or has just processed its own input again.
+func (rr *recordRows) noteSend(r *record, by *actor) bool {
+	key := [2]string{by.id, r.name}
+	earlier := rr.newest[key]
+	rr.newest[key] = r
+	if earlier == nil || earlier.why == model.NotWritten || isMissing(earlier.why) ||
+		earlier.hidden == model.InAborted {
+		return false
+	}
+	input := rr.model.Consumer(by.name)
+	return earlier.lostAck && !earlier.acknowledged ||
+		input != nil && slices.ContainsFunc(input.Done, model.Work.RepeatsRecord)
 }
 
 // addQueued creates the row of a record that is not in a batch yet.

@@ -42,6 +42,33 @@ func TestOnlyARepeatThatTheScriptAskedForIsAReplay(t *testing.T) {
 	}
 }
 
+func TestARecordIsSentAgainOnlyIfItsFirstCopyCounts(t *testing.T) {
+	const (
+		bill = "consumer b; poll; process; send bill --topic bills; "
+		txn  = "producer b --transactional; txn begin; "
+		tea  = "topic bills; send tea; "
+	)
+	for script, want := range map[string]int{
+		"send a --drop ack; send a":         1,
+		"send a --drop ack; resend; send a": 0,
+		"send a --drop request; send a":     0,
+		"send a; send a":                    0,
+		tea + "producer b; " + bill + bill:  1,
+		tea + txn + bill + txn + bill:       0,
+	} {
+		_, state := finalState(t, script)
+		got := 0
+		for _, record := range state["records"] {
+			if record["sentAgain"] == true {
+				got++
+			}
+		}
+		if got != want {
+			t.Errorf("%s: %d records are sent again, want %d", script, got, want)
+		}
+	}
+}
+
 func TestAReplayWeighsLessThanARepeatAfterACrash(t *testing.T) {
 	var weights []int
 	for _, cause := range []string{"seek 0", "consumer k"} {

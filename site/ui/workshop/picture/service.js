@@ -27,6 +27,8 @@ const CELL_GAP = 5;
 const FOOT = 7;
 const LABEL_HEIGHT = 17;
 const FLAG_HEIGHT = 20;
+/** The width of the empty place after the last record, at which a flag may point. */
+const STUB = 16;
 const ENTRY_HEIGHT = 18;
 const MIN_CARD_WIDTH = 176;
 /** A cell's least and its usual width, by what it has to say. */
@@ -36,34 +38,29 @@ const WIDTHS = {
   batch: { least: 62, usual: 78 },
 };
 
-/**
- * Counts a row's cells, and the empty one that its flag may point at.
- * @param {CellRow} row
- */
-const slotsOf = ({ cells, flag: mark }) =>
-  Math.max(1, cells.length + Number((mark?.at ?? 0) >= cells.length));
-
 /** @param {ServiceCard[]} versions */
 function cellsIn(versions) {
   const rows = versions.flatMap((card) => card.rows).filter((row) => "cells" in row);
   const cells = rows.flatMap((row) => row.cells);
   const isBatch = versions.some(({ id }) => id === "producers" || id === "log");
-  const most = Math.max(1, ...rows.map(slotsOf));
+  const most = Math.max(1, ...rows.map((row) => row.cells.length));
   const hasLongWords = cells.some(({ above, look }) => above || look === "lost");
   const ofOrders = hasLongWords ? WIDTHS.orderWithWords : WIDTHS.order;
-  return { cells, most, widths: isBatch ? WIDTHS.batch : ofOrders };
+  const stub = rows.some((row) => row.flag) ? STUB + CELL_GAP : 0;
+  return { cells, most, stub, widths: isBatch ? WIDTHS.batch : ofOrders };
 }
 
 /** @param {ServiceCard[]} versions */
 export function naturalWidthOf(versions) {
-  const { most, widths } = cellsIn(versions);
-  return Math.max(MIN_CARD_WIDTH, most * (widths.usual + CELL_GAP) - CELL_GAP + 2 * PADDING);
+  const { most, stub, widths } = cellsIn(versions);
+  const cellsWidth = most * (widths.usual + CELL_GAP) - CELL_GAP + stub;
+  return Math.max(MIN_CARD_WIDTH, cellsWidth + 2 * PADDING);
 }
 
 /** @type {(versions: ServiceCard[], cardWidth: number) => CellSize} */
 export function cellSizeOf(versions, cardWidth) {
-  const { cells, most, widths: { least, usual } } = cellsIn(versions);
-  const room = cardWidth - 2 * PADDING + CELL_GAP;
+  const { cells, most, stub, widths: { least, usual } } = cellsIn(versions);
+  const room = cardWidth - 2 * PADDING + CELL_GAP - stub;
   const perLine = clamp(Math.floor(room / (least + CELL_GAP)), 1, most);
   const has = (/** @type {keyof Cell} */ field) => Number(cells.some((each) => each[field]));
   return {
@@ -80,7 +77,7 @@ const pitchOf = (size) => size.top + size.h + FOOT;
 /** @type {(row: CellRow | Table, size: CellSize) => number} */
 function rowHeight(row, size) {
   if ("entries" in row) return LABEL_HEIGHT + 3 + Math.max(row.entries.length, 1) * ENTRY_HEIGHT;
-  const lines = Math.ceil(slotsOf(row) / size.perLine);
+  const lines = Math.max(1, Math.ceil(row.cells.length / size.perLine));
   const flags = row.flag ? lines * FLAG_HEIGHT : 0;
   return (row.label ? LABEL_HEIGHT : 0) + lines * pitchOf(size) + flags;
 }
@@ -108,13 +105,14 @@ function cellsView(row, size, area) {
     w: size.w,
     h: size.h,
   });
-  const { length } = row.cells;
-  const cells = [row.cells.map((spec, index) => cellView(spec, boxAt(index))),
-    slotsOf(row) > length && rect(boxAt(length), 6, "none", "line", DOTTED)];
-  if (!row.flag || length === 0) return cells;
+  if (row.cells.length === 0) return rect(boxAt(0), 6, "none", "line", DOTTED);
+  const cells = row.cells.map((spec, index) => cellView(spec, boxAt(index)));
+  if (!row.flag) return cells;
 
   const { text, at, isMarked } = row.flag;
-  const box = boxAt(Math.min(at, length));
+  const isAtEnd = at >= row.cells.length;
+  const near = boxAt(Math.min(at, row.cells.length - 1));
+  const box = isAtEnd ? { ...near, x: rightOf(near) + CELL_GAP, w: STUB } : near;
   const x = box.x + box.w / 2;
   const width = flagWidth(text);
   const left = clamp(x - width / 2, area.x - PADDING / 2, rightOf(area) + PADDING / 2 - width);
@@ -122,7 +120,8 @@ function cellsView(row, size, area) {
   const { pole, banner } = flag({ text, colour: "indigo", isSolid: false },
     { x, left, foot: box.y + box.h - 2, y, hasTip: true });
   const bannerBox = { x: left, y: y - flagHeight() / 2, w: width, h: flagHeight() };
-  return [cells, h("g", null, pole, banner, isMarked && ringView(bannerBox))];
+  return [cells, h("g", null, isAtEnd && rect(box, 4, "none", "line", DOTTED), pole, banner,
+    isMarked && ringView(bannerBox))];
 }
 
 /** @type {(entry: Entry, box: Box) => Child} */
