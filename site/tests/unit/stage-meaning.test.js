@@ -95,7 +95,8 @@ test("a single fetch that brings no record names its offset, and has no position
 test("the picture says what only one side knows", async () => {
   for (const [word, ...lines] of [
     ["sent again", "send tea --drop ack", "send tea"],
-    ["commit not yet seen", "config replicas=2", "send tea", "replicate B", "replicate B"],
+    ["not told yet", "config replicas=2", "send tea --acks all", "replicate B",
+      "replicate B"],
     ["not committed", "config replicas=2", "send tea", "replicate B"],
     ["thinks txn 1 is open", "producer till --transactional", "txn begin", "send tea", "wait 61s"],
   ]) assert.ok((await draw(lines)).texts.some(({ name }) => name === word), word);

@@ -207,12 +207,9 @@ func (n *consumerNarrator) processed(what event.Processed) {
 		return
 	}
 	e.weight = harm
-	firstRepeat := slices.IndexFunc(done, func(work model.Work) bool {
-		return work.RepeatsRecord() && !a.reader.isReplay(work)
-	})
-	if firstRepeat < 0 {
+	firstRepeat := slices.IndexFunc(done, model.Work.RepeatsRecord)
+	if a.reader.isReplay(done[firstRepeat]) {
 		e.weight = outcome
-		firstRepeat = slices.IndexFunc(done, model.Work.RepeatsRecord)
 	}
 	why := n.words.Clause(n.whyRepeated(a, done[firstRepeat]))
 	if len(repeated) == count {

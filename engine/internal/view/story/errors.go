@@ -7,7 +7,7 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// errorNames has a few words for each error that a lesson meets, or whose own name is long.
+// errorNames has a few words for each error that a lesson meets.
 var errorNames = []struct {
 	code   kerr.Code
 	en, th string
@@ -16,20 +16,15 @@ var errorNames = []struct {
 	{kerr.NotLeaderOrFollower, "not the leader", "ไม่ใช่ leader"},
 	{kerr.RequestTimedOut, "timed out", "หมดเวลา"},
 	{kerr.MessageTooLarge, "too large", "ใหญ่เกิน"},
-	{kerr.RecordListTooLarge, "too large", "ใหญ่เกิน"},
 	{kerr.NotEnoughReplicas, "too few replicas", "replica ไม่พอ"},
 	{kerr.NotEnoughReplicasAfterAppend, "too few replicas", "replica ไม่พอ"},
 	{kerr.InvalidRequiredAcks, "invalid acks", "ค่า acks ผิด"},
-	{kerr.IllegalGeneration, "old generation", "generation เก่า"},
 	{kerr.UnknownMemberID, "not a member", "ไม่ใช่ member"},
 	{kerr.RebalanceInProgress, "rebalancing", "กำลัง rebalance"},
 	{kerr.OutOfOrderSequenceNumber, "out of order", "ผิดลำดับ"},
 	{kerr.InvalidProducerEpoch, "old epoch", "epoch เก่า"},
-	{kerr.ConcurrentTransactions, "txn still ending", "txn ยังไม่จบ"},
 	{kerr.KafkaStorageError, "storage error", "storage error"},
-	{kerr.UnstableOffsetCommit, "offset pending", "offset ค้างอยู่"},
 	{kerr.ProducerFenced, "fenced", "ถูก fence"},
-	{kerr.TransactionAbortable, "must abort", "ต้อง abort"},
 }
 
 // errorName turns the name of an error, such as OFFSET_OUT_OF_RANGE, into words for a label.

@@ -66,13 +66,14 @@ func (pr *pollRows) update(e *entry, p *partition, what any) {
 		if what.Consumer.Run != 0 {
 			pr.showSkipped(e, pr.actors.consumer(what.Consumer.Name))
 		}
-	case event.OffsetsReset:
-		for i, offset := range what.Offsets {
-			pr.reads.sought[position{what.Group, pr.partitions.named(what.Partitions[i])}] = offset
+	case event.OffsetsReset, event.CoordinatorLoaded:
+		reset, _ := what.(event.OffsetsReset)
+		for i, offset := range reset.Offsets {
+			pr.reads.sought[reset.Group+" "+reset.Partitions[i]] = offset
 		}
-		pr.showAllCommits(e)
-	case event.CoordinatorLoaded:
-		pr.showAllCommits(e)
+		for _, g := range pr.model.AllGroups() {
+			pr.showCommits(e, g)
+		}
 	case event.GroupChanged:
 		pr.showCommits(e, pr.model.Group(what.Group.Name))
 	case event.Membership:
@@ -102,12 +103,6 @@ func (pr *pollRows) polled(e *entry, poll event.Polled) {
 		pr.reads.ensure(e, a, &recordCopy{Copy: c, record: pr.records.of(c.Record)}, !isRetry)
 	}
 	pr.reads.setPosition(e, a, p, poll.Position)
-}
-
-func (pr *pollRows) showAllCommits(e *entry) {
-	for _, g := range pr.model.AllGroups() {
-		pr.showCommits(e, g)
-	}
 }
 
 func (pr *pollRows) showCommits(e *entry, g *model.Group) {

@@ -33,8 +33,8 @@ type readRows struct {
 	records    *recordRows
 	groups     *groupRows
 
-	// For each place where the script has moved a group: the first offset not polled since then.
-	sought map[position]int64
+	// By "group partition", if the script has moved that group: the first offset not polled since.
+	sought map[string]int64
 }
 
 func newReadRows(c *common) *readRows {
@@ -45,7 +45,7 @@ func newReadRows(c *common) *readRows {
 		partitions: c.partitions,
 		records:    c.records,
 		groups:     c.groups,
-		sought:     map[position]int64{},
+		sought:     map[string]int64{},
 	}
 }
 
@@ -94,7 +94,7 @@ func (rr *readRows) setPosition(e *entry, a *actor, p *partition, offset int64) 
 // noteSeek records a position that the script has chosen. Reading on from there does no harm.
 func (rr *readRows) noteSeek(p *partition, at event.Positioned) {
 	if at.Origin == event.FromSeek {
-		rr.sought[position{rr.model.Run(at.Consumer).Group.Name, p}] = at.Offset
+		rr.sought[rr.model.Run(at.Consumer).Group.Name+" "+p.Name] = at.Offset
 	}
 }
 
@@ -130,7 +130,7 @@ func (rr *readRows) ensure(e *entry, a *actor, c *recordCopy, isPolled bool) *re
 		rr.tables.set(e, r.row(), "polled", true, "skipped", false)
 	}
 	r.wasPolled = r.wasPolled || isPolled
-	at := position{rr.model.Consumer(a.name).Group.Name, c.record.partition}
+	at := rr.model.Consumer(a.name).Group.Name + " " + c.record.partition.Name
 	next, hasSought := rr.sought[at]
 	r.isSought = hasSought && c.Offset() >= next
 	if r.isSought {

@@ -103,7 +103,7 @@ type recordRows struct {
 
 	byModel map[*model.Record]*record
 	byBatch map[*model.Batch][]*record
-	newest  map[[2]string]*record // by its producer's id and its name
+	newest  map[string]*record // by its producer's id and its name
 
 	// onReview is called for each record whose fate may have changed. The mode may replace it.
 	onReview func(*entry, *record)
@@ -120,7 +120,7 @@ func newRecordRows(c *common) *recordRows {
 		namer:              c.namer,
 		byModel:            map[*model.Record]*record{},
 		byBatch:            map[*model.Batch][]*record{},
-		newest:             map[[2]string]*record{},
+		newest:             map[string]*record{},
 		onReview:           func(*entry, *record) {},
 		unacknowledgedLoss: lostWithoutAck,
 	}
@@ -178,7 +178,7 @@ func (rr *recordRows) addBatch(e *entry, b *model.Batch, by *actor) {
 // noteSend reports whether a new record repeats one that is in the log: the application has missed
 // the ack of that one, or has just processed its own input again.
 func (rr *recordRows) noteSend(r *record, by *actor) bool {
-	key := [2]string{by.id, r.name}
+	key := by.id + "\n" + r.name
 	earlier := rr.newest[key]
 	rr.newest[key] = r
 	if earlier == nil || earlier.why == model.NotWritten || isMissing(earlier.why) ||
@@ -187,7 +187,7 @@ func (rr *recordRows) noteSend(r *record, by *actor) bool {
 	}
 	input := rr.model.Consumer(by.name)
 	return earlier.lostAck && !earlier.acknowledged ||
-		input != nil && slices.ContainsFunc(input.Done, model.Work.RepeatsRecord)
+		input != nil && len(input.Done) > 0 && input.Done[0].RepeatsRecord()
 }
 
 // addQueued creates the row of a record that is not in a batch yet.
