@@ -28,7 +28,7 @@ const FOOT = 7;
 const LABEL_HEIGHT = 17;
 const FLAG_HEIGHT = 20;
 /** The width of the empty place after the last record, at which a flag may point. */
-const STUB = 16;
+const STUB = 12;
 const ENTRY_HEIGHT = 18;
 const MIN_CARD_WIDTH = 176;
 /** A cell's least and its usual width, by what it has to say. */
@@ -46,7 +46,7 @@ function cellsIn(versions) {
   const most = Math.max(1, ...rows.map((row) => row.cells.length));
   const hasLongWords = cells.some(({ above, look }) => above || look === "lost");
   const ofOrders = hasLongWords ? WIDTHS.orderWithWords : WIDTHS.order;
-  const stub = rows.some((row) => row.flag) ? STUB + CELL_GAP : 0;
+  const stub = rows.some((row) => row.flag) ? STUB : 0; // its gap comes out of the padding
   return { cells, most, stub, widths: isBatch ? WIDTHS.batch : ofOrders };
 }
 
