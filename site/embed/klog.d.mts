@@ -876,11 +876,6 @@ export interface StoryTables {
     completedMs?: Integer; exception?: string;
     /** In Kafka mode: its send, its callback and any loss or duplicate, unless it has simply arrived. */
     journey?: string;
-    /**
-     * In step mode: true if the log already has the same key and value from this producer, which
-     * has missed their ack or has processed its input again.
-     */
-    sentAgain?: boolean;
     /** True if its producer was killed before its callback ran. */
     abandoned?: boolean;
   };
@@ -1023,8 +1018,6 @@ export interface StoryTables {
      * than once, at any offset.
      */
     repeated: boolean;
-    /** True if it was repeated only because the script asked for it, with `seek` or `reset`. */
-    replayed?: boolean;
     /** True if a restart resumed after it although it was never processed. */
     skipped: boolean;
     /** True if the consumer was sent it, and dropped it because its transaction had aborted. */
