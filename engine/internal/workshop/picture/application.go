@@ -10,8 +10,11 @@ import (
 
 // This file has the cards of the levels in which the program is an application.
 
-// customerTints gives each customer the stage's tint that is nearest to that colour.
-var customerTints = map[string]int{"gold": 0, "blue": 1, "green": 2, "red": 0, "teal": 2, "pink": 3}
+// customerTints gives each customer the stage's tint that is nearest to that colour. Red is for
+// damage, so that customer has none.
+var customerTints = map[string]int{
+	"gold": 0, "blue": 1, "green": 2, "red": -1, "teal": 2, "pink": 3,
+}
 
 func orderCell(o world.Order) cell {
 	return cell{subject: o, value: "#" + strconv.Itoa(o.ID), tint: customerTints[o.Customer]}
