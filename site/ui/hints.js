@@ -23,7 +23,7 @@ export const helpNote = (title, ...content) =>
  */
 export function revealHelp({ host, update }, opened) {
   update();
-  const selector = `:is(.slide, .lesson, .incident, .level) .help > ${opened}`;
+  const selector = `:is(.slide, .lesson, .exercise, .incident, .level) .help > ${opened}`;
   queueMicrotask(() =>
     host.shadowRoot?.querySelector(selector)?.scrollIntoView({ block: "nearest" }));
 }

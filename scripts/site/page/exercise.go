@@ -42,7 +42,7 @@ func (l *layout) exercise(n *markdown.Directive) block {
 	l.Interactive = true
 	hints := l.hints(sections[2])
 	l.addToOutline(n, fmt.Sprintf("%d hints", len(hints)))
-	data := fields{"ID": id, "Name": args[0], "Preset": p, "Layout": l.playerLayout(),
+	data := fields{"ID": id, "Name": args[0], "Preset": p,
 		"Script": strings.TrimPrefix(p.Script, p.Setup), "Goal": l.withFeedback(p.Goal, sections[1]),
 		"Task": l.html(sections[0]...), "Hints": hints, "Explanation": l.html(sections[3]...)}
 	data["FormerSetup"] = ""
@@ -53,7 +53,7 @@ func (l *layout) exercise(n *markdown.Directive) block {
 	if strings.Contains(string(help), `<sup class="source">`) { // its id would be on the page twice
 		l.errorf(n, "a hint or an explanation cannot have a citation")
 	}
-	return block{kind: player, html: l.execute("exercise", data), footnote: help}
+	return block{kind: player, isExercise: true, html: l.execute("exercise", data), footnote: help}
 }
 
 // splitAtRules returns the runs of a directive's blocks between "---" lines.

@@ -31,12 +31,12 @@ It takes two sends.
 
 func TestAnExerciseHasTheMarkupThatAuthorsWrite(t *testing.T) {
 	wants(t, html.UnescapeString(renderBody(t, exercise, Site)),
-		`<klog-playground id="playground-second-order" preset="second-order"`,
+		` has-exercise">`, `<klog-playground id="playground-second-order" preset="second-order"`,
 		" setup=\"producer till\n\" script=\"send soup\n\" commands=\"send fetch\"",
 		` controls="send undo"`, // or the element would derive them from the commands
 		" goal=\"expect log=tea,rice # The log lacks an order.\nfetch 1\n"+
 			"expect values=rice # Offset 1 is not rice.\n\" solution=\"send tea\nsend rice\n\"",
-		`<div slot="task"><p>Order <strong>two</strong> dishes.`,
+		` data-layout="exercise"`, `<div slot="task"><p>Order <strong>two</strong> dishes.`,
 		"<div slot=\"hint\">A nudge.</div>\n<div slot=\"hint\">A push.</div>",
 		`<div slot="explanation"><p>It takes two sends.`,
 		`<details><summary>Hint 2</summary>A push.</details>`,

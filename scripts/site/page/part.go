@@ -12,6 +12,7 @@ type block struct {
 	level       int // of a heading
 	isParagraph bool
 	isProgram   bool // "In your code"
+	isExercise  bool
 	wide        bool
 	folds       bool     // an h2 after ":::deeper"
 	section     *section // of an h2
@@ -38,6 +39,7 @@ type part struct {
 
 	level           int // of the h1 or h2 that it starts with; 0 for neither
 	wide, hasPlayer bool
+	hasExercise     bool
 }
 
 // Classes returns the part's CSS classes.
@@ -48,6 +50,9 @@ func (p *part) Classes() string {
 	}
 	if p.hasPlayer {
 		classes += " has-player"
+	}
+	if p.hasExercise {
+		classes += " has-exercise"
 	}
 	if p.Steps != "" {
 		classes += " has-steps"
@@ -115,6 +120,7 @@ func newPart(blocks []block) *part {
 	}
 	for i, b := range blocks {
 		p.wide = p.wide || b.wide
+		p.hasExercise = p.hasExercise || b.isExercise
 		switch {
 		case b.folds:
 			p.Summary = b.html

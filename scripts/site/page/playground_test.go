@@ -134,6 +134,8 @@ func TestBadPlaygroundsAreRefused_CI(t *testing.T) {
 		{"an unknown field", in(presets, `"views"`, `"view"`), presets, `"view"`, `unknown field "view"`},
 		{"a script that is a string", in(presets, `["send tea"]`, `"send tea"`), presets, `"script":`,
 			`"script" must be a list`},
+		{"an unknown ending", in(presets, `"example": "lost-ack"`, `"ending": "goal"`), presets,
+			`"ending"`, `invalid ending "goal"`},
 		{"an unknown example", in(presets, `"lost-ack"`, `"lost"`), presets, `"example"`,
 			`unknown example "lost"`},
 		{"a preset named like a scenario", in(presets, `"exercise"`, `"lost-ack"`), presets,

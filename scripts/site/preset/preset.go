@@ -29,6 +29,7 @@ type Preset struct {
 	Setup    string `json:"-"`                  // the start of Script, which an exercise locks
 	Commands string `json:"-"`                  // that an exercise allows after Setup; "" for all
 	Solution string `json:"-"`                  // follows Setup, in place of the rest of Script
+	Ending   string `json:"-"`                  // "script" if a solved exercise does not play its check
 	Example  string `json:"-"`                  // the scenario for readers without JavaScript
 
 	node *source.Node // where it is defined
@@ -98,12 +99,15 @@ func loadPresets(repo fs.FS, scenarios map[string]string, errs *source.Errors) m
 }
 
 func read(n *source.Node, errs *source.Errors) Preset {
-	n.CheckFields(nil, []string{"controls", "views", "example", "commands"},
+	n.CheckFields(nil, []string{"controls", "views", "example", "commands", "ending"},
 		[]string{"setup", "script", "goal", "solution"}, errs)
+	if ending := n.Get("ending"); ending != "" && ending != "script" {
+		errs.Add(n.Fields["ending"].Pos, `invalid ending %q: use "script", or leave it out`, ending)
+	}
 	e := exerciseOf(n)
 	return Preset{Script: e.Setup + e.Script, Setup: e.Setup, Commands: e.Commands, Goal: e.Goal,
 		Solution: e.Solution, Controls: n.Get("controls"), Views: n.Get("views"),
-		Example: n.Get("example"), node: n}
+		Ending: n.Get("ending"), Example: n.Get("example"), node: n}
 }
 
 func exerciseOf(n *source.Node) scenario.Exercise {

@@ -26,9 +26,8 @@ test("the check plays on a button, or by itself once solved, and changes nothing
     await expect(play.element.locator("[part=bytes]")).toContainText(play.t("play.cannot-flip"));
 
     await play.press("send");
-    await expect(label).toBeHidden();
-    await play.toEnd();
-    await expect(label).toBeVisible({ timeout: 15_000 });
+    await expect(play.status).toHaveText(play.t("play.solved"));
+    await expect(label).toBeVisible();
     await play.toEnd();
     await expect(play.cells).toHaveCount(3);
     await play.press("close-check");
@@ -48,6 +47,27 @@ test("feedback waits for the first move, also after Reset, but the result has it
     await expect(play.status).toHaveText(unsolved);
     await play.press("reset");
     await expect(play.status).toHaveText(play.t("play.your-move"));
+  });
+
+test("the course says “Solved” once the picture does, but the result does not wait",
+  async ({ page, site }) => {
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await page.goto(`${site.url}en/04-fetch.html#exercise`);
+    const play = playgroundOf(page.locator("#playground-exercise-fetch"));
+    await expect(play.status).toHaveText(play.t("play.your-move"));
+    await play.field("spinbutton", "min-bytes").fill("200");
+    await page.clock.install();
+    await page.clock.pauseAt(Date.now() + 60_000);
+    await play.press("fetch-wait");
+    await expect(play.element).toHaveJSProperty("state", "solved");
+    await expect(play.status).toHaveText(play.t("play.checking"));
+    await expect(play.element.locator(".onward")).toBeHidden();
+    await play.button("player.pause").click();
+    await expect(play.status).toHaveText(play.t("play.checking-paused"));
+    await page.clock.resume();
+    await play.button("player.play").click();
+    await expect(play.status).toHaveText(play.t("play.solved"));
+    expect(await play.cells.count()).toBe(3);
   });
 
 test("a solved exercise of the course leads to the next lesson", async ({ page, site }) => {

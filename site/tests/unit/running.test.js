@@ -144,9 +144,8 @@ test("an exercise is judged on Pause, and quick presses do not cut each other sh
   await watch(2500);
   await act(() => runner.pause());
   assert.deepEqual([results.at(-1).state, player.isAtEnd], ["solved", true]);
-  const check = new GoalCheck(player, () => ({}));
+  const check = new GoalCheck(player, { loadOptions: () => ({}), onShow() {} });
   check.offer(session, false);
-  check.play();
   await watch(6000);
   assert.equal(player.playhead.nowMs - player.recording.startMs, 10_000);
   assert.equal(added(), "wait 5s; stop A; wait 3s");

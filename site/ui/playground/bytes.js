@@ -22,6 +22,13 @@ export const newestView = ({ t, context }, [bytes, previous], isFixed) =>
   bytes ? lazyBatchView.view(t, context.update, ({ dumpView }) => dumpView(t, bytes, previous))
     : h("p", { class: "note" }, t("play.no-batch")));
 
+/**
+ * In an exercise of the course, the bytes may open below the window.
+ * @param {HTMLElement} marker which follows the bytes of the record's value
+ */
+const revealValue = (marker) => queueMicrotask(() =>
+  marker.closest(".aside")?.querySelector(".fields.own")?.scrollIntoView({ block: "nearest" }));
+
 export class SelectedBytes {
   #parts;
   #batches;
@@ -55,6 +62,8 @@ export class SelectedBytes {
       action();
       /** @type {HTMLElement | null | undefined} */ (
         context.host.shadowRoot?.querySelector(".transport input"))?.focus();
+      context.host.shadowRoot?.querySelector(".work .player-box")
+        ?.scrollIntoView({ block: "nearest" });
     };
     const flip = leave(() => pos !== null && this.#batches.flip(pos));
     const { recording, selected, time } = player;
@@ -62,7 +71,8 @@ export class SelectedBytes {
       selected?.copy ? id === selected.copy : each.record === selected?.record) ?? [];
     const pick = bytes.canFlip && { pos, set };
     const fields = lazyBatchView.view(t, context.update, ({ valueView, bytesView }) =>
-      [pick && valueView(t, bytes, Number(copy?.offset), pick), bytesView(t, bytes, pick)]);
+      [pick && valueView(t, bytes, Number(copy?.offset), pick),
+        h("i", { key: bytes.pos, mount: revealValue }), bytesView(t, bytes, pick)]);
     return card({ title: t("play.bytes"),
       tools: button(t("play.close"), leave(() => player.select(null)), { class: "tool" }),
       props: { part: "bytes", class: "card bytes", role: "group", "aria-label": t("play.bytes") } },

@@ -14,7 +14,7 @@ export class Exercise {
   #hints;
   #isSolutionShown = false;
 
-  /** @param {Uses<"t" | "context" | "source" | "work" | "session" | "check">} parts */
+  /** @param {Uses<"t" | "context" | "source" | "work" | "session" | "player" | "check">} parts */
   constructor(parts) {
     this.#parts = parts;
     this.#hints = new Hints(parts.context, parts.source.hints, parts.work);
@@ -24,9 +24,15 @@ export class Exercise {
     return this.#hints.report;
   }
 
+  /** The state to show. A run's result does not wait for the picture. */
+  get state() {
+    return this.#awaitsEnding ? "own" : this.#parts.context.controller.state;
+  }
+
   /** The status to show. Feedback waits for the first move, but a run's result always has it. */
   get status() {
-    const { t, context } = this.#parts;
+    const { t, context, player } = this.#parts;
+    if (this.#awaitsEnding) return t(player.isPlaying ? "play.checking" : "play.checking-paused");
     return this.#awaitsFirstMove ? t("play.your-move") : context.controller.status;
   }
 
@@ -41,7 +47,9 @@ export class Exercise {
     const { check, context } = this.#parts;
     /** @type {HTMLElement | false | null} the link to the next lesson, or the end of the part */
     const next = context.course && this.#isSolved && document.querySelector("[data-onward]");
-    return [check.buttonView(() => this.#showStage()),
+    // In the course a solved exercise stays on its ending, which the transport can play again.
+    const hasButton = !context.course || this.#parts.session.verdict?.state !== "solved";
+    return [hasButton && check.buttonView(() => this.showPicture()),
       next && h("a", { class: "onward", href: next.getAttribute("href") ?? `#${next.id}` },
         next.dataset.onward)];
   }
@@ -77,8 +85,35 @@ export class Exercise {
         && helpNote(t("play.explanation"), asWritten(context, "explanation", explanation)));
   }
 
+  /**
+   * Scrolls no further than it takes to see the picture; in the course, with its verdict.
+   * @param {ScrollBehavior} [behavior]
+   */
+  showPicture(behavior = "auto") {
+    this.#parts.context.host.shadowRoot?.querySelector(".work .player-box, .player-stage")
+      ?.scrollIntoView({ block: "nearest", behavior });
+  }
+
+  /** Scrolls once the ending is drawn, but not in an author's page, or if the reader has left. */
+  showEnding() {
+    const { context: { course, host }, player } = this.#parts;
+    if (!course) return;
+    requestAnimationFrame(() => {
+      const { top, bottom } = host.getBoundingClientRect();
+      if (bottom > 0 && top < window.innerHeight) {
+        this.showPicture(player.playhead.isCalm ? "instant" : "smooth");
+      }
+    });
+  }
+
   get #isSolved() {
-    return this.#parts.session.verdict?.state === "solved";
+    return this.#parts.session.verdict?.state === "solved" && !this.#awaitsEnding;
+  }
+
+  /** The course says "Solved" only over a picture that shows it. */
+  get #awaitsEnding() {
+    const { context: { course, controller }, check } = this.#parts;
+    return course !== null && controller.state === "solved" && check.isDue;
   }
 
   /** The goal is unmet only because the reader has not changed the author's script yet. */
@@ -102,11 +137,6 @@ export class Exercise {
     const { session, source: { setup, solution } } = this.#parts;
     if (this.isPlayingSolution) return session.undo();
     session.showGuided(setup + solution, { fromLine: lineAfter(setup) }, true);
-    this.#showStage();
-  }
-
-  #showStage() {
-    this.#parts.context.host.shadowRoot?.querySelector(".player-stage")
-      ?.scrollIntoView({ block: "nearest" });
+    this.showPicture();
   }
 }

@@ -24,7 +24,7 @@ export class LessonLayout {
     const isVerdictNear = hasGuide || isExercise;
     // Beside steps, the free controls are with the script. Otherwise they are the way to play.
     const hidesControls = hasGuide && !isExercise;
-    const { scene, transport, state: playerState } = this.#playerView(hidesControls);
+    const { scene, transport, state: playerState } = this.playerView(hidesControls);
     const steps = panels.steps();
     const sweeps = panels.sweeps();
     const state = [playerState, hidesControls && "guided", steps && "with-steps",
@@ -48,7 +48,7 @@ export class LessonLayout {
   }
 
   /** @param {boolean} hidesControls */
-  #playerView(hidesControls) {
+  playerView(hidesControls) {
     const panels = this.#panels;
     const { hasScript, parts: { t, context, player, guide } } = panels;
     const controls = () => hidesControls && panels.controls();

@@ -248,9 +248,9 @@ export class Panels {
 
   verdict(idle = "") {
     const { context: { controller, hint }, source, exercise, cluster } = this.parts;
-    const { state, alert, isWarning } = controller;
+    const { alert, isWarning } = controller;
     return h("div", { class: source.goal ? "feedback of-goal" : "feedback" },
-      statusLine({ state, status: this.#status, alert, isWarning }, hint() || idle),
+      statusLine({ state: exercise.state, status: this.#status, alert, isWarning }, hint() || idle),
       exercise.onwardView(),
       source.goal && this.#notSavedView(),
       stopButton(controller, controller.isBusy && !cluster()?.runner.isRunning));
@@ -306,7 +306,7 @@ export class Panels {
   /** In a chapter, the reader has not come near enough for it to load its picture. */
   get #isDistant() {
     const { player, context: { host, controller } } = this.parts;
-    return placementOf(host) === "pinned" && host.loading === "lazy"
+    return ["pinned", "exercise"].includes(placementOf(host)) && host.loading === "lazy"
       && controller.state === "idle" && !player.recording;
   }
 

@@ -15,6 +15,7 @@ import { ScriptSession } from "../session/session.js";
 import { showRefusal, showRun } from "../show-run.js";
 import { BatchReader } from "./batch-reader.js";
 import { embedLayout, sweepsLayout } from "./embed-layout.js";
+import { exerciseLayout } from "./exercise-layout.js";
 import { Exercise } from "./exercise.js";
 import { GoalCheck } from "./goal-check.js";
 import { isPlayingIntro, playIntro } from "./intro.js";
@@ -82,9 +83,10 @@ export class Playground {
     const player = new Player(t, { layout: this.#layout, onMove: () => this.#onMove(),
       captions: () => guide ? captionsOf(t, guide) : [] });
     const actions = new Actions(source, session, player);
-    const check = new GoalCheck(player, () => this.#loadOptions());
+    const check = new GoalCheck(player, { loadOptions: () => this.#loadOptions(),
+      onShow: () => this.#exercise.showEnding(), endsOnScript: host.dataset.ending === "script" });
     const batches = new BatchReader({ context, source, session, player, check });
-    const exercise = new Exercise({ t, context, source, work, session, check });
+    const exercise = new Exercise({ t, context, source, work, session, player, check });
     const link = new Link({ t, context, source, session }, isPage);
     const panels = new Panels({ t, context, source, work, session, player, actions, check, guide,
       batches, exercise, savedScripts, link, cluster: () => this.#cluster,
@@ -182,6 +184,7 @@ export class Playground {
   render() {
     const layout = this.#layout;
     this.#player.setLayout(layout);
+    if (!this.#context.controller.isBusy) this.#check.resume();
     this.#guide?.onChange();
     this.#reportLesson();
     const notice = this.#notice(this.#session);
@@ -194,6 +197,9 @@ export class Playground {
 
   /** @param {"embed" | "lesson" | "window"} frame */
   #arrange(frame) {
+    if (placementOf(this.#context.host) === "exercise") {
+      return exerciseLayout(this.#panels, () => this.#lessonLayout.playerView(false));
+    }
     if (frame === "lesson") return this.#lessonLayout.render();
     if (frame === "window" && this.#windowLayout) return this.#windowLayout.render();
     return showsRun(this.#source) ? embedLayout(this.#panels) : sweepsLayout(this.#panels);
@@ -225,7 +231,7 @@ export class Playground {
       onRefusal: (text) => showRefusal(this.#player, text),
       onSave: () => this.#link.close(),
       onStart: () => this.#showRecorded(),
-      onPress: () => this.#check.close(),
+      onPress: () => this.#check.suspend(),
       prepare: async (answer, call) => this.#guide?.prepare(answer, call),
       judge: (answer, isSwitch) => {
         const golden = this.#guide?.whatIfs.get(answer.script) ?? this.#source;

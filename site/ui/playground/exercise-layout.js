@@ -1,0 +1,35 @@
+// Arranges an exercise of the course: what the reader reads and presses, and the picture with its
+// verdict. css/exercise.css puts them side by side in a wide window.
+
+import { h } from "../dom.js";
+import { frame } from "../frame.js";
+import { hasStage } from "./shows.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { Panels } from "./panels.js" */
+
+/**
+ * @param {Panels} panels
+ * @param {() => { scene: Child, transport: Child, state: string }} playerView
+ */
+export function exerciseLayout(panels, playerView) {
+  const { source, exercise, check, player } = panels.parts;
+  const { scene, transport, state = "" } = hasStage(source) ? playerView() : {};
+  // The browser would show only the control that Tab has reached, and not what it acts on.
+  const onkeyup = (/** @type {{ key: string, target: Element }} */ { key, target }) => {
+    if (key !== "Tab") return;
+    exercise.showPicture("instant");
+    target.scrollIntoView({ block: "nearest" });
+  };
+  return h("div", { class: "boxes exercise" },
+    h("div", { class: "brief" }, panels.task(), panels.printedScript(),
+      h("div", { onkeyup }, panels.controls())),
+    h("div", { class: "work" }, frame({
+      state: check.shown ? `${state} checking` : state,
+      player: [scene ? [panels.checkLabel(), scene, panels.printStandIn()]
+        : panels.newestBatch(true), panels.verdict()],
+      lanes: transport || panels.extras(),
+      details: [panels.alert(), panels.printedTranscript()],
+    })),
+    h("div", { class: "aside" }, player.selected && panels.bytes(), exercise.helpView()));
+}
