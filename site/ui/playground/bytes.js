@@ -27,7 +27,7 @@ export const newestView = ({ t, context }, [bytes, previous], isFixed) =>
  * @param {HTMLElement} marker which follows the bytes of the record's value
  */
 const revealValue = (marker) => queueMicrotask(() =>
-  marker.closest(".aside")?.querySelector(".fields.own")?.scrollIntoView({ block: "nearest" }));
+  marker.closest(".aids")?.querySelector(".fields.own")?.scrollIntoView({ block: "nearest" }));
 
 export class SelectedBytes {
   #parts;

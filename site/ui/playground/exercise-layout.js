@@ -13,7 +13,7 @@ import { hasStage } from "./shows.js";
  * @param {() => { scene: Child, transport: Child, state: string }} playerView
  */
 export function exerciseLayout(panels, playerView) {
-  const { source, exercise, check, player } = panels.parts;
+  const { source, session, player, exercise, check, savedScripts } = panels.parts;
   const { scene, transport, state = "" } = hasStage(source) ? playerView() : {};
   // The browser would show only the control that Tab has reached, and not what it acts on.
   const onkeyup = (/** @type {{ key: string, target: Element }} */ { key, target }) => {
@@ -21,15 +21,16 @@ export function exerciseLayout(panels, playerView) {
     exercise.showPicture("instant");
     target.scrollIntoView({ block: "nearest" });
   };
-  return h("div", { class: "boxes exercise" },
-    h("div", { class: "brief" }, panels.task(), panels.printedScript(),
-      h("div", { onkeyup }, panels.controls())),
-    h("div", { class: "work" }, frame({
-      state: check.shown ? `${state} checking` : state,
-      player: [scene ? [panels.checkLabel(), scene, panels.printStandIn()]
-        : panels.newestBatch(true), panels.verdict()],
-      lanes: transport || panels.extras(),
-      details: [panels.alert(), panels.printedTranscript()],
-    })),
-    h("div", { class: "aside" }, player.selected && panels.bytes(), exercise.helpView()));
+  const { children: work } = frame({
+    player: [scene ? [panels.checkLabel(), scene, panels.printStandIn()]
+      : panels.newestBatch(true), panels.verdict()],
+    lanes: transport || panels.extras(),
+    details: [panels.alert(), panels.printedTranscript()],
+  });
+  // Reset removes the note about saved work, which must not move that button.
+  return h("div", { class: `boxes exercise ${state}${check.shown ? " checking" : ""}` },
+    h("div", { class: "brief" }, exercise.taskView(), panels.printedScript(),
+      h("div", { onkeyup }, panels.controls()), savedScripts.view(session)),
+    h("div", { class: "work" }, work),
+    h("div", { class: "aids" }, player.selected && panels.bytes(), exercise.helpView()));
 }
