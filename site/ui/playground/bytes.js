@@ -8,7 +8,7 @@ import { Lazy } from "../lazy.js";
 /** @import { BatchReader } from "./batch-reader.js" */
 /** @import { Uses } from "./types.js" */
 
-const lazyBatchView = new Lazy(() => import("../batch-view.js"));
+export const lazyBatchView = new Lazy(() => import("../batch-view.js"));
 
 /**
  * @param {Uses<"t" | "context">} parts

@@ -72,10 +72,8 @@ export class GoalCheck {
     const player = this.#player;
     if (!this.isDue || player.isPlaying || !player.isAtEnd) return;
     if (this.#playing || !this.#offered) this.#ending = "reached";
-    else {
-      this.#play();
-      this.#onShow(); // the check's picture may be taller
-    }
+    else this.#play();
+    this.#onShow(); // the check's picture may be taller, and so may the verdict
   }
 
   /** Makes way for a press, which acts on the reader's script. */

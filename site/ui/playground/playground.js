@@ -14,6 +14,7 @@ import { END, at, lineAfter, stay } from "../session/cue.js";
 import { ScriptSession } from "../session/session.js";
 import { showRefusal, showRun } from "../show-run.js";
 import { BatchReader } from "./batch-reader.js";
+import { lazyBatchView } from "./bytes.js";
 import { embedLayout, sweepsLayout } from "./embed-layout.js";
 import { exerciseLayout } from "./exercise-layout.js";
 import { Exercise } from "./exercise.js";
@@ -118,9 +119,12 @@ export class Playground {
     this.openLink();
   }
 
-  /** A chapter downloads the cluster view only when it is about to show a run. */
+  /** A chapter downloads its larger views only when it is about to show a run. */
   async prepare() {
     const { course, update } = this.#context;
+    const { goal, views } = this.#source;
+    // The verdict must not come before the bytes. Their view reports its own failure.
+    if (course && goal && views.includes("batch")) await lazyBatchView.load().catch(() => {});
     if (!course || !this.#needsCluster) return;
     const { Cluster } = await course.loadCluster();
     this.#addCluster(Cluster);
