@@ -35,6 +35,7 @@ export async function loadViewsOf(host) {
     const [{ withCluster }] = await Promise.all([
       import("../ui/cluster-views.js"),
       import("../ui/playground/action-bar.js"),
+      import("../ui/cluster/settings-panel.js"),
       import("../ui/editor.js"),
       import("../ui/player/tools.js"),
     ]);

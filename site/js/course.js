@@ -10,7 +10,6 @@ import { Progress } from "../ui/saved/progress.js";
 import { views } from "../ui/views.js";
 import { loadCourseScript } from "./course-script.js";
 import { loadCluster, loadViewsOf } from "./course-views.js";
-import { enableDemoStrip } from "./demo-strip.js";
 import { all, find } from "./dom.js";
 import { enableFolds } from "./folds.js";
 import { toggleFullScreen } from "./full-screen.js";
@@ -119,7 +118,6 @@ export function startPage({ tools = [], single } = {}) {
 function partsOf(tools, startSearch) {
   return [
     ["ol.guide", enableGuide],
-    [".demo-strip", enableDemoStrip],
     ["section.quiz", enableQuiz],
     ["section.predict", enablePrediction],
     ["section.program", rememberProgramTab],

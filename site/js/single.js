@@ -6,6 +6,7 @@ import { loadAll } from "../ui/lazy.js";
 import { enableAudit } from "./audit/audit.js";
 import { startPage } from "./course.js";
 import { enableDemoCards } from "./demo-cards.js";
+import { enableDemoStrip } from "./demo-strip.js";
 import { find } from "./dom.js";
 import { enablePictureKey } from "./picture-key.js";
 import { startSearch } from "./search/results.js";
@@ -98,8 +99,9 @@ class Router {
     if (!page.endsWith(".html")) return;
     offerEnglish(this.languageOffer);
     startPage({
-      tools: [[".demos", enableDemoCards], [".marks", enablePictureKey],
-        ["klog-audit", enableAudit], ["klog-workshop", enableWorkshop]],
+      tools: [[".demos", enableDemoCards], [".demo-strip", enableDemoStrip],
+        [".marks", enablePictureKey], ["klog-audit", enableAudit],
+        ["klog-workshop", enableWorkshop]],
       single: { startSearch, loadPacked: async () => this.engine },
     });
   }

@@ -19,10 +19,15 @@ import (
 var ModTime = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // Gzip compresses data at the default level, as web servers do.
-func Gzip(data []byte) []byte {
+func Gzip(data []byte) []byte { return gzipAt(gzip.DefaultCompression, data) }
+
+// GzipBest compresses data as far as gzip can, for a file that is stored that way.
+func GzipBest(data []byte) []byte { return gzipAt(gzip.BestCompression, data) }
+
+func gzipAt(level int, data []byte) []byte {
 	var b bytes.Buffer
-	z := gzip.NewWriter(&b)
-	_, _ = z.Write(data) // writing to a buffer cannot fail
+	z, _ := gzip.NewWriterLevel(&b, level) // both levels are valid
+	_, _ = z.Write(data)                   // writing to a buffer cannot fail
 	_ = z.Close()
 	return b.Bytes()
 }

@@ -40,7 +40,7 @@ func (b *builder) render(
 ) (output.Files, error) {
 	data := map[string]string{"build": b.assets.Data["build"], "packed": packed}
 	return b.sources.Render(page.Assets{Medium: medium, CSS: b.assets.CSS, HomeCSS: b.assets.HomeCSS,
-		WorkshopCSS: b.assets.WorkshopCSS, JS: b.assets.JS, Messages: b.assets.Messages,
+		ToolsCSS: b.assets.ToolsCSS, JS: b.assets.JS, Messages: b.assets.Messages,
 		Search: b.assets.Search, Manual: b.assets.Manual, Embed: b.assets.Embed, Data: data,
 		Downloads: offered})
 }

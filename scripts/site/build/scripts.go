@@ -52,7 +52,7 @@ func (b *builder) pageAssets() error {
 		b.classic("js/scripts-allowed.js", nil))
 	b.assets.CSS = b.asset("page", ".css", b.must(b.bundler.Style("css/page.css")))
 	b.assets.HomeCSS = b.asset("home", ".css", b.must(b.bundler.Style("css/home.css")))
-	b.assets.WorkshopCSS = b.asset("workshop", ".css", b.must(b.bundler.Style("css/workshop.css")))
+	b.assets.ToolsCSS = b.asset("tools", ".css", b.must(b.bundler.Style("css/tools.css")))
 	b.assets.RunsDir = runsDir
 	b.pageScripts(client)
 	b.manualAssets(client)

@@ -37,7 +37,7 @@ func (b *builder) single() (download, error) {
 		}
 	}
 	style := singleStyle(
-		slices.Concat(b.out[b.assets.CSS], b.out[b.assets.WorkshopCSS], b.out[b.assets.HomeCSS]))
+		slices.Concat(b.out[b.assets.CSS], b.out[b.assets.ToolsCSS], b.out[b.assets.HomeCSS]))
 	script := b.classic("js/single.js", nil)
 	all := packed{Pages: map[string]string{}, CSS: string(style)}
 	for name, data := range made.holds {

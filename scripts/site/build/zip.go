@@ -34,7 +34,7 @@ func (b *builder) zip() (download, error) {
 		return download{}, err
 	}
 	files[engine], files[readFirst] = script, []byte(readFirstText)
-	shared := []string{b.assets.CSS, b.assets.HomeCSS, b.assets.WorkshopCSS, licences.FileName,
+	shared := []string{b.assets.CSS, b.assets.HomeCSS, b.assets.ToolsCSS, licences.FileName,
 		b.assets.Manual.CSS, b.assets.Manual.JS, b.assets.Manual.Search, downloadsDir + sourceName}
 	for _, name := range append(shared, b.pageFiles...) {
 		files[name] = b.out[name]

@@ -13,7 +13,7 @@ import (
 type Assets struct {
 	CSS            string
 	HomeCSS        string // what only the front page needs; "" for none
-	WorkshopCSS    string // the same for the workshop's pages
+	ToolsCSS       string // the same for the other pages that are no lessons
 	JS             string
 	Messages       map[string]string // by language: the script with the messages that JS needs
 	RunsDir        string            // the folder for the guides' recorded runs; "" for none

@@ -73,6 +73,6 @@ func (g guideInLanguage) play() []byte {
 // addRuns adds a file with the JSON of some recorded runs, and returns its URL.
 func (l *layout) addRuns(name string, data []byte) string {
 	file := l.assets.RunsDir + name + "." + l.Lang + "." + output.Hash(data) + ".json.gz"
-	l.runs[file] = archive.Gzip(data)
+	l.runs[file] = archive.GzipBest(data)
 	return l.Root + file
 }

@@ -108,12 +108,12 @@ func (v *pageView) OwnCSS() string {
 	switch {
 	case v.Home():
 		return v.Assets.HomeCSS
-	case v.Name == workshopPage || v.IsLevel():
-		return v.Assets.WorkshopCSS
 	case v.Sidebar != nil:
 		return v.Assets.Manual.CSS
+	case v.IsLesson():
+		return ""
 	}
-	return ""
+	return v.Assets.ToolsCSS
 }
 
 // IsProse reports whether the page has no exhibits.

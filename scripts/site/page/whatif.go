@@ -17,7 +17,7 @@ func (l *layout) whatIfs(name string) string {
 		return ""
 	}
 	text, _ := source.ReadText(l.repo, guide.WhatIfFile(name, l.Lang == "th"), l.errs)
-	return base64.StdEncoding.EncodeToString(archive.Gzip(text))
+	return base64.StdEncoding.EncodeToString(archive.GzipBest(text))
 }
 
 // checkWhatIfs compares what each what-if prints with its golden output.

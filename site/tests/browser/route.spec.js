@@ -24,7 +24,7 @@ async function solveLastExercise(page, site, solved) {
   const exercise = playgroundOf(page.locator("klog-playground[goal]"));
   await exercise.element.getByRole("spinbutton", { name: /min bytes/i }).fill("200");
   await exercise.element.getByRole("button", { name: "Fetch and wait" }).click();
-  await pressInView(linkOf(page, "The end of Basics"));
+  await pressInView(linkOf(page, "What comes next ↓"));
 }
 
 for (const [width, height] of [[1366, 768], [390, 664]]) {

@@ -1,16 +1,17 @@
-// Kafka mode's settings panel. The engine lists the settings, and turns a choice into an edit.
+// The state of Kafka mode's settings panel. The engine lists the settings, and turns a choice into
+// an edit.
 
-import { CODE, button } from "../controls.js";
 import { h } from "../dom.js";
+import { Lazy } from "../lazy.js";
 import { icon } from "../stage/marks.js";
 
 /** @import { PanelSetting } from "../../runtime/internal.js" */
 /** @import { ClusterOptions } from "./cluster.js" */
 
-/** With more scopes than this, the panel shows one at a time. */
-const MAX_SCOPES_AT_ONCE = 2;
-/** A menu with a longer choice leaves too little room for its label. */
-const MAX_SHORT_CHOICE = 12;
+const lazyPanel = new Lazy(() => import("./settings-panel.js"));
+
+/** @param {PanelSetting} setting */
+const idOf = ({ scope, name }) => `${scope} ${name}`;
 
 export class Settings {
   #parts;
@@ -82,61 +83,37 @@ export class Settings {
   }
 
   panel() {
-    const { t, rows, scopes } = this;
-    if (!scopes[0] || !this.opener) return null;
-    const onkeydown = (/** @type {KeyboardEvent} */ event) => {
-      if (event.key !== "Escape") return;
-      event.stopPropagation();
-      this.close();
-    };
-    const hasTabs = scopes.length > MAX_SCOPES_AT_ONCE;
-    const chosen = scopes.find((scope) => scope === this.scope) ?? scopes[0];
-    const group = (/** @type {string} */ scope) => h("fieldset", { key: scope },
-      h("legend", null, !hasTabs && [h("b", null, t(`cluster.settings.${scope}`)), " "],
-        h("small", null, t(`cluster.settings.${scope}-effect`, { topic: this.controls?.topic }))),
-      rows.filter((each) => each.scope === scope).map((each) => this.row(each)));
-    return h("div", { "class": "settings-panel", "role": "group", "tabindex": -1, onkeydown,
-      "aria-label": t("cluster.settings.title") },
-    button(icon("cross", 18), () => this.close(),
-      { "class": "tool close", "aria-label": t("cluster.settings.close") }),
-    hasTabs && h("p", { class: "scopes" }, scopes.map((scope) => this.tab(scope, chosen))),
-    h("div", null, hasTabs ? group(chosen) : scopes.map(group)));
+    const { t, scopes, scope } = this;
+    const { context, session } = this.#parts;
+    if (scopes.length === 0 || !this.opener) return null;
+    return lazyPanel.view(t, context.update, ({ panelView }) => panelView(t, {
+      rows: this.rows.map((setting) => this.row(setting)),
+      scopes,
+      scope,
+      topic: this.controls?.topic ?? "",
+      onScope: (chosen) => {
+        this.scope = chosen;
+        context.update();
+      },
+      onChange: (row, value) => {
+        this.last = { id: idOf(row), refusal: "" };
+        session.press({ edit: "setting", scope: row.scope, name: row.name, value });
+      },
+      onClose: () => this.close(),
+    }));
   }
 
   /**
-   * @private
-   * @param {string} scope
-   * @param {string} chosen
-   */
-  tab(scope, chosen) {
-    return button(this.t(`cluster.settings.${scope}`), () => {
-      this.scope = scope;
-      this.#parts.context.update();
-    }, { "aria-pressed": scope === chosen });
-  }
-
-  /**
+   * Adds to a setting the choice that waits for the engine, or why that choice was refused.
    * @private
    * @param {PanelSetting} setting
    */
-  row({ name, scope, value, choices, isLocked, offBy }) {
-    const { t, last } = this;
-    const { session } = this.#parts;
-    const pending = session.presses.filter((each) => each.edit === "setting")
+  row(setting) {
+    const { name, scope, value } = setting;
+    const pending = this.#parts.session.presses.filter((each) => each.edit === "setting")
       .findLast((each) => each.name === name && each.scope === scope);
-    const id = `${scope} ${name}`;
-    const onchange = (/** @type {any} */ { target }) => {
-      this.last = { id, refusal: "" };
-      session.press({ edit: "setting", scope, name, value: target.value });
-    };
-    const meaning = offBy ? t("cluster.settings.off-by", { name: offBy })
-      : t(`cluster.settings.about.${name}`);
-    const isLong = choices.some(({ length }) => length > MAX_SHORT_CHOICE);
-    return [h("label", { class: isLong ? "field long" : "field" },
-      h("span", null, h("span", CODE, name), " ", h("small", { class: offBy && "off" }, meaning)),
-      h("select", { value: pending?.value ?? value, disabled: isLocked, onchange },
-        choices.map((choice) => h("option", { value: choice }, choice)))),
-    h("p", { class: "refusal", role: "alert" }, last.id === id && last.refusal || null)];
+    const refusal = this.last.id === idOf(setting) ? this.last.refusal : "";
+    return { ...setting, value: pending?.value ?? value, refusal };
   }
 
   /**
@@ -146,7 +123,9 @@ export class Settings {
   open(opener) {
     this.opener = opener;
     this.last.refusal = "";
-    this.redraw("", (panel) => panel.focus()); // on a phone it is far from its button
+    this.#parts.context.update();
+    // On a phone the panel is far from its button. If it does not load, its place says why.
+    lazyPanel.load().then(() => this.redraw("", (panel) => panel.focus()), () => {});
   }
 
   /** @private */

@@ -46,12 +46,13 @@ export class Exercise {
     if (this.#awaitsFirstMove) return null;
     const { check, context } = this.#parts;
     /** @type {HTMLElement | false | null} the link to the next lesson, or the end of the part */
-    const next = context.course && this.#isSolved && document.querySelector("[data-onward]");
+    const next = context.course && this.#isSolved
+      && document.querySelector("[data-next-label]");
     // In the course a solved exercise stays on its ending, which the transport can play again.
     const hasButton = !context.course || this.#parts.session.verdict?.state !== "solved";
     return [hasButton && check.buttonView(() => this.showPicture()),
       next && h("a", { class: "onward", href: next.getAttribute("href") ?? `#${next.id}` },
-        next.dataset.onward)];
+        next.dataset.nextLabel)];
   }
 
   taskView() {
