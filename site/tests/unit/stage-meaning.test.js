@@ -133,3 +133,62 @@ test("a record that takes the offset of a lost one does not get its mark", async
     }
   }
 });
+
+test("records that a consumer did out of order are marked, and no others", async () => {
+  const start = ["config partitions=2", "producer till", "consumer k", "send tea", "send rice"];
+  for (const [count, ...lines] of [
+    [0, "poll", "process"],
+    [0, "poll", "process", "seek earliest", "poll", "process"],
+    [2, "send cancel", "poll", "process"],
+  ]) {
+    for (const width of [390, 762, 1100]) {
+      const { nodes, words } = await draw([...start, ...lines], width);
+      assert.equal(nodes.filter(({ props }) => props["data-chip"] === "moved").length, count);
+      if (width === 390) assert.equal(words("list").includes("out of order"), count > 0);
+    }
+  }
+});
+
+test("a rebalance shows which members it is waiting for", async () => {
+  const lines = ["send tea", "consumer a --group g", "rebalance", "consumer b --group g"];
+  for (const [isAwaited, ...more] of [[false], [true, "poll --from b"], [false, "rebalance"]]) {
+    lines.push(...more);
+    const { words } = await draw(lines);
+    assert.equal(words("actor", "consumer:a").includes("not rejoined"), isAwaited);
+    assert.ok(!words("actor", "consumer:b").includes("not rejoined"));
+  }
+});
+
+test("a phone's card names both a repeated and a skipped record", async () => {
+  const lines = ["send tea", "consumer k", "poll", "process", "consumer k", "poll", "process",
+    "send rice", "poll", "commit", "consumer k"];
+  for (const width of WIDTHS) {
+    const { words } = await draw(lines, width);
+    assert.match(words("actor", "consumer:k").join(), /did tea twice.*skipped rice/);
+  }
+});
+
+test("in step mode, the lag's bricks have no record's tint", async () => {
+  const recording = await record(["send tea rice", "consumer k --group g", "rebalance"]);
+  const stage = new Stage(t, () => {});
+  stage.load(recording, { isSimplified: true, hasLag: true });
+  const root = stage.view({ width: 762, height: 0, time: recording.events.length });
+  const heap = nodesOf(root).find(({ props }) => "data-heap" in props);
+  assert.ok(nodesOf(heap).every(({ props }) => !/tint/.test(props.fill)));
+});
+
+test("an empty key is drawn, and a null key is not", async () => {
+  for (const [count, line] of [[0, "send soup"], [1, 'send ""=soup']]) {
+    assert.equal((await draw([line])).texts.filter(({ name }) => name === '""').length, count);
+  }
+});
+
+test("the two halves of an application never have the same title", async () => {
+  const lines = ["producer till", "send tea", "consumer biller",
+    "producer biller --transactional", "txn begin", "poll", "txn offsets"];
+  for (const width of WIDTHS) {
+    const { words } = await draw(lines, width);
+    assert.match(words("actor", "consumer:biller")[0], /^biller/);
+    assert.match(words("actor", "producer:biller")[0], /writes$/);
+  }
+});

@@ -165,6 +165,12 @@ export function clientView(t, moment, id, seat, icons) {
   const all = clientStatus(t, moment, id);
   const split = all.flatMap((words) => !words.isFlag && words.split || words);
   const lines = split.length <= most ? split : all.slice(0, most);
+  // A second kind of damage shares the only line, if it fits.
+  const [first, second] = all;
+  if (most === 1 && first && second?.colour === "cut") {
+    lines[0] = { ...first, text: `${first.text} · ${second.text}`,
+      short: [first.text, first.short ?? []].flat() };
+  }
   const showsRole = name !== role && lines.length < (layout.isNarrow ? 1 : most);
   if (showsRole) lines.unshift({ text: t(`stage.role.${role}`), colour: "soft" });
   const more = others > 0 ? ` +${others}` : "";

@@ -37,7 +37,7 @@ function smallLineOf({ state, cast, showsSequences }, copy) {
   const needsOwner = (copy.outcome || record?.marker) && (!key || cast.transactional.size > 1);
   const isObvious = cast.uses.has("lesson") && cast.transactional.size === 1;
   if (needsOwner && !isObvious) return cast.nameOf(record?.producer ?? "");
-  if (key) return key;
+  if (key || record?.key === "") return key || '""';
   const sequence = record?.sequence ?? null;
   if (sequence !== null && showsSequences && !cast.uses.has("transactions")) {
     return `seq ${sequence}`;

@@ -110,8 +110,12 @@ export function tileView(t, moment, id, seat, icon) {
   const { cast } = moment;
   const half = seat.glyph === "left" && [...cast.applications].flat().includes(id)
     ? ` ${t(cast.applications.has(id) ? "stage.half.reads" : "stage.half.writes")}` : "";
+  // Without room for both words, the arrow from the reading half says whose writing half this is.
+  const isJoined = !half && [...cast.applications]
+    .some(([reader, writer]) => writer === id && moment.seats.get(reader)?.box.y === box.y);
+  const name = isJoined ? t("stage.half.writes") : cast.nameOf(id);
   return h("g", { "data-actor": id, "data-look": look, "opacity": look === "unstarted" && 0.5 },
-    part(moment.layout, id, tile, { name: cast.nameOf(id), cast, look, isSteady,
+    part(moment.layout, id, tile, { name, cast, look, isSteady,
       lines: linesOf(t, moment, id), more: others ? ` +${others}` : half,
       isActive: id === moment.active, ...icons }, box));
 }

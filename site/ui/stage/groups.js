@@ -124,7 +124,7 @@ export function tile(spec, box) {
 
 /**
  * Lists the newest records in the order of sending, and in that of processing: as two columns, or
- * in a low box as two lines.
+ * in a low box as two lines. Those that have changed places have a heavy outline.
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Box} box
@@ -137,21 +137,32 @@ export function listsView(t, { state, recording, cast, count, reader }, { x, y, 
     .flatMap(({ kind, records }) => kind === "process" ? records : []);
   const names = [cast.producers.length === 1 && cast.producers[0] || "", reader]
     .map((id) => cast.nameOf(id));
-  return Object.entries({ sent: [...state.records.keys()], done }).map(([list, records], side) => {
+  const sent = [...state.records.keys()];
+  const firsts = [...new Set(done)];
+  const moved = sent.filter((id) => firsts.includes(id)).filter((id, i) => id !== firsts[i]);
+  return Object.entries({ sent, done }).map(([list, records], side) => {
     const [name = "", verb] = [names[side], t(`stage.list.${list}`)];
     const [middle, level] = [x + w * (side + 0.5) / 2, y + (side + 0.5) * LIST.h];
-    const chips = records.slice(-most).map((id) => plate(state, recording, id));
+    const shown = records.slice(-most);
+    const isMarked = side > 0 && shown.some((id) => moved.includes(id));
+    const chips = shown.map((id) => plate(state, recording, id, isMarked && moved.includes(id)));
     if (records.length > most) chips[0] = { kind: "note", label: `+${records.length - most + 1}` };
     const style = { colour: "soft", weight: 600, max: isLow ? LIST.title - 6 : w / 2 - 2 };
+    const end = x + LIST.title + shown.length * LIST.w + 4;
     return h("g", { "data-list": list },
       isLow ? label([`${name} ${verb}`, verb], x, level, { ...style, anchor: "start" })
         : [label(name, middle, y + 8, style), label(`${verb} ↓`, middle, y + 22, style)],
       chips.map((spec, i) => isLow
         ? chip(fitChip(spec, LIST.w - 3, 12), x + LIST.title + (i + 0.5) * LIST.w, level, 12)
-        : chip(fitChip(spec, w / 2 - 2, 12), middle, y + LIST.head + (i + 0.5) * LIST.h, 12)));
+        : chip(fitChip(spec, w / 2 - 2, 12), middle, y + LIST.head + (i + 0.5) * LIST.h, 12)),
+      isMarked && isLow && label([t("stage.list.moved"), ""], end, level,
+        { weight: 700, anchor: "start", max: x + w - end }));
   });
 }
 
-/** @type {(state: Moment["state"], recording: Moment["recording"], record: string) => Chip} */
-const plate = ({ records }, recording, record) =>
-  ({ kind: "append", label: records.get(record)?.name ?? "", tint: tintOf(recording, record) });
+/**
+ * @type {(state: Moment["state"], recording: Moment["recording"], record: string,
+ *   isMoved: boolean) => Chip}
+ */
+const plate = ({ records }, recording, record, isMoved) => ({ kind: isMoved ? "moved" : "append",
+  label: records.get(record)?.name ?? "", tint: tintOf(recording, record) });

@@ -65,7 +65,9 @@ export function lagView(t, { cast, state }, highest, panel) {
       const top = panel.y + 5;
       const box = { x: panel.x + titleWidth + i * pitch, y: top, w: pitch - 12, h: ground - top };
       return h("g", { "data-heap": i },
-        cellsView(bricksOf(lag, highest * length / heaps.length, box), partitionTint(i)),
+        // In step mode a tint is a key's, and a brick would seem to be one of the records above.
+        cellsView(bricksOf(lag, highest * length / heaps.length, box),
+          state.controllers.size > 0 ? partitionTint(i) : "hair"),
         line([[box.x, ground], [box.x + box.w, ground]], "line"),
         name && label(`${name}: ${lag}`, box.x, ground + CAPTION_HEIGHT / 2,
           { weight: 600, anchor: "start", max: box.w }));

@@ -178,6 +178,7 @@ function membership(t, moment, id) {
   const { state, cast, count } = moment;
   const { status, frozen, lag, group = "" } = state.members.get(id) ?? {};
   const recent = cast.recent(id, count);
+  const phase = state.groups.get(group)?.state;
   /** @type {(name: string, colour: string, list?: string) => Words} */
   const member = (name, colour, list) => say(t, `stage.member.${name}`, colour, { list });
   if (!state.actors.get(id)?.up) {
@@ -198,8 +199,10 @@ function membership(t, moment, id) {
     stale ? member("stale", "cut", stale) : null,
     frozen ? member("frozen", "indigo") : null,
     owned ? { text: owns, short: owned, colour: "ink" } : null,
+    status === "active" && phase === "PreparingRebalance" && state.controllers.size === 0
+      ? member("awaited", "ink") : null,
     moving ? member("moving", "ink", moving)
-      : status === "waiting" && state.groups.get(group)?.state === "CompletingRebalance"
+      : status === "waiting" && phase === "CompletingRebalance"
         ? member("syncing", "ink") : status === "waiting" || status === "idle" || status === "new"
           ? member(status, "ink") : null,
     ...work(t, moment, id),
