@@ -321,3 +321,33 @@ test("on a phone, a producer's role gives way to its name", async () => {
   const { read } = await play(CLUSTER.replace("till", "scanner"), { ...LESSON, width: 288 });
   assert.equal(wordsOf(read(), "actor", "producer:scanner")[0], "scanner");
 });
+
+const TWO_GROUPS = `config mode=kafka replicas=3 offsets.topic.replication.factor=3
+producer till\nload 20/s\nwait 3s\nload 0
+consumer kitchen --group cooks --rate 2/s max.poll.records=2 auto.offset.reset=earliest
+consumer accounts --group office --rate 2/s --commit after max.poll.records=2 \
+auto.offset.reset=earliest\nwait 10s\n`;
+
+test("the wires of a lone partition start at its leader, and follow an election", async () => {
+  const one = TWO_GROUPS.replace(/consumer accounts.*\n/, "");
+  for (const [script, width] of [[TWO_GROUPS, 762], [one, 762], [one, 390]]) {
+    const { read, recording } = await play(`${script}kill A\nwait 15s`, { ...LESSON, width });
+    const killed = recording.events.findIndex(({ kind }) => kind === "kill");
+    for (const [time, leader] of [[killed, "A"], [Infinity, "B"]]) {
+      const { lines, actors } = read({ time });
+      const card = actors.find(({ name }) => name === `actor broker:${leader}`);
+      assert.ok(lines.length > 0);
+      for (const { points: [[x, y]] } of lines) assert.ok(contains(card, { x, y, w: 0, h: 0 }));
+    }
+  }
+});
+
+test("consumers that cannot commit say why, and how far they have read", async () => {
+  for (const [width, height] of [[762, 400], [390, 0]]) {
+    const scene = (await play(`${TWO_GROUPS}kill C\nwait 6s`, { ...LESSON, width, height })).read();
+    assert.deepEqual(wordsOf(scene, "actor", "consumer:kitchen"),
+      ["kitchen", "P0 · position 26", "no coordinator"]);
+    assert.deepEqual(wordsOf(scene, "actor", "consumer:accounts"),
+      ["accounts", "P0 · position 14", "blocked in commit"]);
+  }
+});

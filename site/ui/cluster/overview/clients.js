@@ -1,7 +1,7 @@
 // The two ends of the overview: producers and groups, and their wires to the partitions.
 
 import { h } from "../../dom.js";
-import { around, curve, middleOf, rightOf } from "../../stage/geometry.js";
+import { around, clamp, curve, elbow, middleOf, rightOf } from "../../stage/geometry.js";
 import { formsOf } from "../../stage/replica.js";
 import { DASHED, arrow, glyph, label, line, rect } from "../../stage/shapes.js";
 import { SQUEEZE, measure } from "../../stage/text.js";
@@ -179,10 +179,27 @@ export function groupView(scene, { name, box, list, hasTitle, menu }) {
 }
 
 /**
- * Returns the path that records take between a client and a partition, if it is drawn.
+ * Returns the path that records take between a client and a partition, if it is drawn. A lone row
+ * does not look like a row, so its end would read as the last broker. There a consumer's wire
+ * starts at the leader, and passes under the other brokers.
  * @type {(scene: Scene, client: string, partition: string) => Point[] | undefined}
  */
-export function wireOf({ layout, rows, members }, client, partition) {
+export function wireOf(scene, client, partition) {
+  const { cast, state, layout, rows } = scene;
+  const wire = rowWire(scene, client, partition);
+  const [start, end] = [wire?.[0], wire?.at(-1)];
+  const leader = state.partitions.get(partition)?.leader ?? "";
+  const card = layout.cards.get(leader);
+  if (!start || !end || !card || rows.size > 1 || layout.caption || cast.sources.includes(client)
+    || leader === cast.brokers.at(-1)) return wire;
+  const [x, foot] = [card.x + card.w / 2, card.y + card.h];
+  const y = clamp(((layout.harm ?? layout.lag)?.y ?? layout.height) - 3, foot + 3, foot + 12);
+  const turn = layout.portraits.get(client)?.wireX ?? start[0] + 10;
+  return elbow([x, foot], [x, y], [turn, y], [turn, end[1]], end);
+}
+
+/** @type {typeof wireOf} */
+function rowWire({ layout, rows, members }, client, partition) {
   const { isWide, producers, grid, tag } = layout;
   const [row, member] = [rows.get(partition), members.get(client)];
   const producer = producers.get(client)?.box;

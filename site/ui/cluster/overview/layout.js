@@ -43,6 +43,8 @@ export const ARROW_WIDTH = 20;
 const BAND = 3;
 const PRODUCER_WIDTH = 126;
 const GROUP_WIDTH = 176;
+/** A group of this height has three lines for one member. */
+const ROOMY_GROUP = 84;
 const GAP = 6;
 /** With less for each broker, the clients stand above and below the brokers. */
 const MIN_COLUMN = 96;
@@ -224,7 +226,8 @@ export function arrange(cast, needs, width, room) {
   const grid = { x, y: card.y + head, w: tag + brokers.length * pitch, h: rows };
   /** @type {(middle: number, size: number) => number} */
   const centred = (middle, size) => clamp(middle - (size - GAP) / 2, GAP, height - size);
-  const tall = names.length === 1 ? card.h : 0;
+  const tall = names.length === 1 ? card.h
+    : groupsAt(0, ROOMY_GROUP).height + GAP <= height ? ROOMY_GROUP : 0;
   return {
     ...needs, width, height: height + harm, isWide, isThin, isFolded, grid, tag, head,
     rowGap: 7,

@@ -222,7 +222,8 @@ export class Overview extends Canvas {
    */
   picture(scene) {
     const { cast, state, layout, rows, members } = scene;
-    const assigned = [...state.assignments].map(([id, { standing }]) => id + standing);
+    const assigned = [...state.assignments].map(([id, { standing, partition }]) =>
+      id + standing + state.partitions.get(partition)?.leader);
     return h("g", null, rect({ x: 0, y: 0, w: layout.width, h: layout.height }, 0, "floor"),
       this.keep("sending", [rows], () => sendingView(scene)),
       this.keep("assignments", [rows, `${[assigned, ...members.keys()]}`],

@@ -98,7 +98,15 @@ export function memberWords(facts, id) {
   }
   if (isKilled(facts, id)) return { partitions, status: [t("stage.status.killed")], colour: "cut" };
   const hindrance = member?.frozen ? [] : hindranceOf(t, state, id);
-  if (hindrance.length > 0) return { partitions, status: hindrance, colour: "differs" };
+  if (hindrance.length > 0) {
+    // Its lag counts from its last commit, so only its position shows whether it works on.
+    const { noCoordinator, blockedInCommit } = state.actors.get(id) ?? {};
+    const offset = own[0]?.position ?? null;
+    if ((noCoordinator || blockedInCommit) && own.length === 1 && offset !== null) {
+      partitions[0] += ` · ${t("stage.flag.position", { offset })}`;
+    }
+    return { partitions, status: hindrance, colour: "differs" };
+  }
   if (!member) return { partitions, status: [""], colour: "ink" };
   const standing = !state.actors.get(id)?.up ? "crashed" : member.frozen ? "frozen" : member.status;
   if (standing !== "active") {
