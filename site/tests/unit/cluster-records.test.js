@@ -57,6 +57,25 @@ test("waiting batches pile up in the producer's card, the oldest at the bottom",
   assert.ok(rice.y < tea.y);
 });
 
+test("a full buffer's batch fills it, and a record that finds no room lies outside", async () => {
+  const script = "producer till buffer.memory=16384 max.block.ms=2000; fault Produce,delay=9s; "
+    + "send tea; wait 1s; send rice";
+  const boxesOf = ({ tag, props, children = [] }) => tag !== "rect" ? children.flatMap(boxesOf)
+    : { x: props.x, y: props.y, w: props.width, h: props.height };
+  const find = (node, name) => node.props?.[name] ? [node]
+    : node.children?.flatMap((child) => find(child, name)) ?? [];
+  for (const lines of [script, `${script}; wait 3s`]) {
+    const stage = new Records(t, () => {});
+    stage.load(await play(lines));
+    const [panel] = find(stage.view({ width: 762, height: 400, time: Infinity }), "data-panel");
+    const [well, tea, rice] = [panel, ...find(panel, "data-batch")].map((node) => boxesOf(node)[0]);
+    assert.ok(contains(well, tea) && tea.h > well.h - 10);
+    apart([well, rice]);
+  }
+  const full = await play(script.replace("; send rice", ""));
+  assert.match(words(draw(full, { width: 762, height: 400 }), "panel", "buffer"), /tea in flight$/);
+});
+
 test("beside a pile the log names its batches, and no words overlap", async () => {
   const recording = await play("send tea; wait 1s; send rice soup; wait 1s; "
     + `fault Produce,delay=20s${"; send pie; wait 1s".repeat(7)}`);

@@ -157,12 +157,12 @@ function rowView(moment, batches, others, box) {
  * @param {Card[]} others
  * @param {Box} box
  */
-function pileView(moment, batches, others, box) {
+function pileView(moment, batches, others, box, most = PILE.most) {
   const places = Math.floor((box.h + GAP) / (PILE.least + GAP));
   const fitsAll = batches.length + others.length <= places;
   const shown = fitsAll ? batches : batches.slice(0, Math.max(places - others.length - 1, 0));
   const pile = [...shown, ...fitsAll ? [] : [null], ...others];
-  const pitch = Math.min((box.h + GAP) / pile.length, PILE.most + GAP);
+  const pitch = Math.min((box.h + GAP) / pile.length, most + GAP);
   return pile.map((card, i) => {
     const place = { ...box, y: box.y + box.h + GAP - (i + 1) * pitch, h: pitch - GAP };
     return card ? cardView(moment, card, place)
@@ -202,12 +202,21 @@ export function bufferView(t, moment, panel) {
     ?? label(t("cluster.records.empty"), box.x + box.w / 2, middleOf(box), { colour: "soft" });
   if (panel.h >= PILE.from) {
     const well = { x, y: panel.y + 40, w: row.w, h: panel.h - 48 };
+    // The batches of a full buffer fill it, and the records that it has no room for lie under it.
+    const below = others.length * PILE.most;
+    const isFull = (sender.full || percent === 100) && well.h - below >= PILE.most;
+    if (isFull) well.h -= below;
     return h("g", { "data-panel": "buffer" },
       label(settings, x, panel.y + 8, { colour: "soft", anchor: "start", max: well.w }),
       label(titles, x, panel.y + 28,
         { size: 13, weight: 700, anchor: "start", colour, max: well.w }),
       rect(well, 8, "floor"),
-      isEmpty ? emptyView(well) : pileView(moment, batches, others, grow(well, -4)));
+      isFull ? [
+        pileView(moment, batches.map((card) => ({ filled: 1, ...card })), [], grow(well, -4),
+          well.h),
+        below > 0
+          && pileView(moment, [], others, grow({ ...well, y: well.y + well.h + 4, h: below }, -4))]
+        : isEmpty ? emptyView(well) : pileView(moment, batches, others, grow(well, -4)));
   }
   return h("g", { "data-panel": "buffer" },
     !moment.layout.buffer && rect(panel, 10, "sheet", "hair", { "stroke-width": 1.3 }),
