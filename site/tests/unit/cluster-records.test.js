@@ -108,6 +108,12 @@ test("an order that is sent again is marked only if its first send failed", asyn
   }
 });
 
+test("a lost request takes two lines between a buffer and its broker", async () => {
+  const recording = await play("send tea rice; wait 1s; send pie --drop request; wait 5s");
+  const { texts } = draw(recording, { width: 762, height: 340 });
+  assert.match(texts.map(({ name }) => name).join(" "), /request lost/);
+});
+
 test("a phone draws both of two producers", async () => {
   const recording = await play("config replicas=3; producer till; producer kiosk");
   const scene = draw(recording, { width: 390 });

@@ -252,7 +252,8 @@ export class Messages {
       .sort((a, b) => distance(a, half) - distance(b, half));
     for (const max of this.widths.slice(0, -1)) {
       const fits = fitChip(whole, max, size).label === whole.label;
-      const spec = fitChip(fits ? whole : { ...whole, label: short }, max, size);
+      const brief = fits ? whole : { ...whole, label: short };
+      const [spec = brief] = chipForms(brief, max, size);
       for (const drop of layout.fall === 0 ? [0] : [below, below + 8, 0, -30]) {
         const at = points.map(([x, y]) => layout.confine([x, y + drop], chipWidth(spec, size)))
           .find((each) => !this.solids.some((box) => overlap(this.box(spec, each, size, 2), box)));
