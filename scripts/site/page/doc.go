@@ -45,7 +45,7 @@
 //	                            a question, a line "---", an explanation and a line ":::"
 //	:::note kafka … :::         how Kafka differs; at most one under each h2
 //	:::references, :::glossary  the sources that the page cites; all terms
-//	:::route                    the lessons, levels and incidents of each part of site/content/pages.json
+//	:::route                    the lessons, levels and incidents of each part in pages.json
 //	:::downloads KIND … :::     this build's files of one kind, and how to use them (downloads.go)
 //	:::element [playground] LIST
 //	                            a table from site/embed/element.json, playground.json or quote.json;

@@ -103,7 +103,7 @@ func TestAnIncidentBecomesAnElementWithARecordedRun(t *testing.T) {
 		`<span slot="about">How fast it cooks.</span>`, `<span slot="choice">slow</span>`,
 		`<span slot="choice" data-set="@cook --rate 20/s">fast <small>20/s</small></span>`,
 		`<span slot="cost">Secret cost.</span>`, `<div slot="onward">`, `href="lesson.html"`,
-		"Back to your route", `rel="prev" href="on-call.html"`)
+		"Back to your route", `rel="prev" href="intro.html"`)
 	url := runsAttr.FindStringSubmatch(page)
 	if url == nil || files[path.Join("en", url[1])] == nil {
 		t.Errorf("the recorded run is missing: %q", url)

@@ -29,7 +29,7 @@ type Preset struct {
 	Setup    string `json:"-"`                  // the start of Script, which an exercise locks
 	Commands string `json:"-"`                  // that an exercise allows after Setup; "" for all
 	Solution string `json:"-"`                  // follows Setup, in place of the rest of Script
-	Ending   string `json:"-"`                  // "script" if a solved exercise does not play its check
+	Ending   string `json:"-"`                  // "script" if a solved exercise skips its check
 	Example  string `json:"-"`                  // the scenario for readers without JavaScript
 
 	node *source.Node // where it is defined

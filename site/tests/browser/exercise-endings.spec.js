@@ -18,12 +18,12 @@ const set = (name, option) => ({ element }) =>
 /** By lesson: what the last picture says, and the moves. A string is a control's button. */
 const EXERCISES = {
   "primer": [/accounts processes tea and rice/,
-    "replay", "poll", "process", choose("member", "accounts"), "poll", "process"],
+    "seek-start", "poll", "process", choose("member", "accounts"), "poll", "process"],
   "09-partitions": [/rice and cancel in that order/, "poll", "add-partition"],
   "05-offsets": [/has committed past rice/,
     "poll", "process", "consumer", "poll", "process", "send", "poll", "commit", "consumer"],
   "10-groups": [/P0 moves to consumer kitchen2/,
-    "process", "commit", "add-member", choose("member", "kitchen1"), "leave"],
+    "process", "commit", "add-member", "leave"],
   "04-fetch": [/sends tea, rice and soup/, type("spinbutton", "min-bytes", "200"), "fetch-wait"],
   "03-produce": [/gets nothing new/, "send", "poll", "process", "crash", "restart", "send"],
   "07-idem": [/refuses tea/, "roll", "send", "restart"],

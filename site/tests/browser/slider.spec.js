@@ -73,7 +73,7 @@ test("the element explains a mistake in its slider", async ({ page, site }) => {
   await expect(page.getByRole("alert")).toContainText('data-values="1-8"');
 });
 
-test("in a chapter, Run checks the slider's value, and a step leaves it", async ({ page, site }) => {
+test("in a chapter, Run checks the slider's value until a step plays", async ({ page, site }) => {
   await page.goto(`${site.url}en/13-failures.html`);
   const id = await page.locator("ol:has(.guide-slider)").first().getAttribute("data-player");
   const { element, list, steps, status, play } = guideOf(page, id);
