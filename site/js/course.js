@@ -10,6 +10,7 @@ import { Progress } from "../ui/saved/progress.js";
 import { views } from "../ui/views.js";
 import { loadCourseScript } from "./course-script.js";
 import { loadCluster, loadViewsOf } from "./course-views.js";
+import { enableDemoStrip } from "./demo-strip.js";
 import { all, find } from "./dom.js";
 import { enableFolds } from "./folds.js";
 import { toggleFullScreen } from "./full-screen.js";
@@ -17,7 +18,6 @@ import { enableGuide } from "./guide.js";
 import { enableLanguageLink } from "./language-link.js";
 import { enableSaving } from "./offline/save-button.js";
 import { enablePagesMenu } from "./pages-menu.js";
-import { enablePrediction } from "./predict.js";
 import { openForPrint } from "./print.js";
 import { rememberProgramTab } from "./program.js";
 import { showProgress } from "./progress-view.js";
@@ -118,8 +118,8 @@ export function startPage({ tools = [], single } = {}) {
 function partsOf(tools, startSearch) {
   return [
     ["ol.guide", enableGuide],
+    [".demo-strip", enableDemoStrip],
     ["section.quiz", enableQuiz],
-    ["section.predict", enablePrediction],
     ["section.program", rememberProgramTab],
     ...tools,
     ["figure.picture", enablePicture],

@@ -39,7 +39,7 @@ startPage({ tools: [
   ["klog-inspector",
     onDemand(async () => (await import("./inspector/inspector.js")).enableInspector)],
   [".demos", onDemand(async () => (await import("./demo-cards.js")).enableDemoCards)],
-  [".demo-strip", onDemand(async () => (await import("./demo-strip.js")).enableDemoStrip)],
+  ["section.predict", onDemand(async () => (await import("./predict.js")).enablePrediction)],
   [".marks", onDemand(async () => (await import("./picture-key.js")).enablePictureKey)],
   ["klog-audit", onDemand(async () => (await import("./audit/audit.js")).enableAudit)],
   ["klog-workshop", onDemand(async () => (await import("./workshop.js")).enableWorkshop)],

@@ -6,9 +6,9 @@ import { loadAll } from "../ui/lazy.js";
 import { enableAudit } from "./audit/audit.js";
 import { startPage } from "./course.js";
 import { enableDemoCards } from "./demo-cards.js";
-import { enableDemoStrip } from "./demo-strip.js";
 import { find } from "./dom.js";
 import { enablePictureKey } from "./picture-key.js";
+import { enablePrediction } from "./predict.js";
 import { startSearch } from "./search/results.js";
 import { parseFragment } from "./single/address.js";
 import { hasChosenEnglish, offerEnglish } from "./single/language-offer.js";
@@ -99,7 +99,7 @@ class Router {
     if (!page.endsWith(".html")) return;
     offerEnglish(this.languageOffer);
     startPage({
-      tools: [[".demos", enableDemoCards], [".demo-strip", enableDemoStrip],
+      tools: [[".demos", enableDemoCards], ["section.predict", enablePrediction],
         [".marks", enablePictureKey], ["klog-audit", enableAudit],
         ["klog-workshop", enableWorkshop]],
       single: { startSearch, loadPacked: async () => this.engine },
