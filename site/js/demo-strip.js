@@ -17,6 +17,7 @@ export function enableDemoStrip(strip, { t, downloadHint, progress }) {
   const demo = find(document, `klog-demo[demo="${strip.dataset.demo}"]:not([section])`);
   const status = find(strip, "[role=status]");
   const button = find(strip, "button");
+  const link = find(strip, "a");
   const title = status.textContent;
 
   /** @type {(state: string, words: Child) => void} */
@@ -41,13 +42,17 @@ export function enableDemoStrip(strip, { t, downloadHint, progress }) {
     if (!result) show("failed", t(demo.state === "stopped" ? "run.stopped" : "run.failed"));
   });
   // On a phone, the output is a screen below the heading to which the link leads.
-  find(strip, "a").addEventListener("click", (/** @type {Event} */ event) => {
+  const showOutput = () => requestAnimationFrame(() => {
     const output = demo.shadowRoot?.querySelector("[part=output]");
     if (!(output instanceof HTMLElement)) return;
-    event.preventDefault();
     output.scrollIntoView({ block: "end" });
     output.focus({ preventScroll: true });
   });
+  link.addEventListener("click", () => {
+    if (link.hash === location.hash) setTimeout(showOutput, 0);
+    else window.addEventListener("hashchange", showOutput, { once: true });
+  });
+  document.addEventListener("klog-ready", () => strip.dataset.state === "idle" && clear());
   button.disabled = false;
   progress.onClear(clear);
   clear();

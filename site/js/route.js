@@ -99,13 +99,21 @@ function enableMap(t) {
     const name = nextPage(stops.map((stop) => stop.name), solved);
     const next = stops.find((stop) => stop.name === name);
     if (!next) return;
-    for (const link of [next.card, start]) link.setAttribute("href", `${next.name}.html`);
+    for (const link of [next.card, start]) pointTo(link, next.name);
     next.card.setAttribute("aria-current", "step");
     flag.textContent = t(done.length === 0 ? "route.start" : "route.continue");
     if (next.kind === "lessons") next.card.append(flag); // the other cards end in their dots
     render(start, [h("b", null, t(done.length === 0 ? "route.begin" : "route.resume")), " ",
       h("span", null, next.title)]);
   };
+}
+
+/**
+ * Changes only the file name of a link, which in the single file is part of a fragment.
+ * @type {(link: HTMLElement, page: string) => void}
+ */
+function pointTo(link, page) {
+  link.setAttribute("href", (link.getAttribute("href") ?? "").replace(/[^/]*$/, `${page}.html`));
 }
 
 /** @type {(t: Translate, done: Stop[]) => string} */
@@ -124,7 +132,7 @@ function doneText(t, done) {
 function drawPractice(t, card, solved) {
   const names = stopsOf(card).map(({ name }) => name);
   const open = names.filter((name) => !solved.includes(name));
-  card.setAttribute("href", `${open[0] ?? names[0]}.html`);
+  pointTo(card, open[0] ?? names[0] ?? "");
   const dots = find(card, ".dots");
   dots.setAttribute("role", "img");
   dots.setAttribute("aria-label",

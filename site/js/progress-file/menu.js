@@ -92,6 +92,7 @@ export class ProgressMenu {
 
   #clear() {
     this.#status = this.#page.t("progress.cleared");
+    this.#filePanel?.close();
     this.#page.progress.clear();
   }
 }

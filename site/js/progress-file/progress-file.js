@@ -57,6 +57,10 @@ export class ProgressFilePanel {
     this.#hooks = hooks;
   }
 
+  close() {
+    render(this.#container, null);
+  }
+
   /**
    * Shows what a file holds. This changes nothing.
    * @param {File} chosen
@@ -135,7 +139,7 @@ export class ProgressFilePanel {
 
   #closeButton() {
     return button(this.#page.t("progress.file.close"), () => {
-      render(this.#container, null);
+      this.close();
       this.#hooks.onClose();
     });
   }

@@ -36,7 +36,7 @@ for (const [width, height] of [[1366, 768], [390, 664]]) {
       await pressInView(linkOf(page, "Write it: Commit only what is done"));
 
       await levelOf(page).judge(solutionOf("commit"), "holds");
-      await linkOf(page, "Go on call").click(); // a phone has it after the debrief
+      await pressInView(linkOf(page, "Go on call"));
       await expect(page.getByText("On call · Basics, incident 1 of 6")).toBeVisible();
 
       await page.getByRole("combobox", { name: "Record key" })
@@ -53,6 +53,17 @@ for (const [width, height] of [[1366, 768], [390, 664]]) {
       await expect(page.locator("a.start")).toHaveAttribute("href", "on-call-uncooked-orders.html");
     });
 }
+
+test("on a phone, a move brings its picture into view and keeps its button there",
+  async ({ page, site }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.goto(`${site.url}en/05-offsets.html#exercise`);
+    const { element, button, status } = playgroundOf(page.locator("klog-playground[goal]"));
+    await expect(status).toHaveText(t("play.your-move"));
+    await button("play.poll").click();
+    await expect(element.locator("[part=picture]")).toBeInViewport({ ratio: 0.99 });
+    await pressInView(button("play.process"));
+  });
 
 test("a part is not called finished while an exercise is open", async ({ page, site }) => {
   await solveLastExercise(page, site, EARLIER.slice(0, 3));

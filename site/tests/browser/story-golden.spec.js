@@ -105,5 +105,7 @@ for (const { path, lang } of pagesWith('class="card demo-strip"')) {
     const demo = page.locator("klog-demo:not([section])");
     await expect(demo.locator("[part=output]")).toBeInViewport({ ratio: 0.9 });
     await expect(demo.locator("[part=status]")).toBeInViewport();
+    await page.goBack();
+    await expect(strip).toBeInViewport();
   });
 }

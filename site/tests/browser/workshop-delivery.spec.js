@@ -27,7 +27,7 @@ for (const name of LEVELS) {
     await judge(await editor.inputValue(), "fails");
     await rows.last().click();
     await judge(solutionOf(name), "holds");
-    await expect(page.locator("a.onward")).toBeInViewport({ ratio: 1 });
+    await expect(page.locator("a.onward").last()).toBeInViewport({ ratio: 1 });
     await button("workshop.survive").click();
     await expect(page.locator(".history [data-kind=fault]").first()).toBeVisible();
     expect(errors).toEqual([]);

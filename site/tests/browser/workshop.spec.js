@@ -135,7 +135,7 @@ test.describe("on a phone", () => {
     await expect(verdict.getByRole("heading")).toBeInViewport();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 
-    await page.locator("a.onward").evaluate((link) => link.scrollIntoView({ block: "center" }));
+    await expect(page.locator("a.onward").last()).toBeInViewport({ ratio: 1 });
     await button("workshop.survive").tap();
     await expect(verdict.getByRole("heading")).toBeInViewport();
   });

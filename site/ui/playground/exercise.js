@@ -107,6 +107,17 @@ export class Exercise {
     });
   }
 
+  /** In the course, brings a press's picture into view, as far as the controls stay there too. */
+  showMove() {
+    const { context: { host }, player } = this.#parts;
+    const [controls, picture] = [".brief .controls", ".work .player-box"]
+      .map((selector) => host.shadowRoot?.querySelector(selector)?.getBoundingClientRect());
+    // Beside the controls, the picture sticks to the window.
+    if (!controls || !picture || picture.top < controls.top) return;
+    const top = Math.min(picture.bottom - window.innerHeight, controls.top);
+    if (top > 0) window.scrollBy({ top, behavior: player.playhead.isCalm ? "instant" : "smooth" });
+  }
+
   get #isSolved() {
     return this.#parts.session.verdict?.state === "solved" && !this.#awaitsEnding;
   }

@@ -23,7 +23,8 @@ export class GoalCheck {
   #playing = null;
   /** @type {"due" | "reached" | "suspended" | null} null unless the goal is met */
   #ending = null;
-  #isFirstRun = true;
+  /** There has been neither a run nor a press. */
+  #isUntouched = true;
 
   /**
    * @param {Player} player
@@ -56,9 +57,9 @@ export class GoalCheck {
    */
   offer({ answer, isGuided, presses }, isSolution) {
     const { check = null, holds = false } = (!isGuided || isSolution) && answer?.goal || {};
-    const isRestored = this.#isFirstRun && !this.#player.isPlaying;
+    const isRestored = this.#isUntouched && !this.#player.isPlaying;
     const isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
-    this.#isFirstRun = false;
+    this.#isUntouched = false;
     this.#offered = holds && this.#endsOnScript ? null : check;
     this.#ending = !holds ? null : presses.length > 0 ? "suspended" : "due";
     if (!this.isDue) return;
@@ -79,6 +80,7 @@ export class GoalCheck {
   /** Makes way for a press, which acts on the reader's script. */
   suspend() {
     const ending = this.#ending && "suspended";
+    this.#isUntouched = false; // a press that waited for the engine is no saved solution
     this.close();
     this.#ending = ending;
   }

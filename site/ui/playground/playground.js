@@ -235,7 +235,10 @@ export class Playground {
       onRefusal: (text) => showRefusal(this.#player, text),
       onSave: () => this.#link.close(),
       onStart: () => this.#showRecorded(),
-      onPress: () => this.#check.suspend(),
+      onPress: () => {
+        this.#check.suspend();
+        this.#exercise.showMove();
+      },
       prepare: async (answer, call) => this.#guide?.prepare(answer, call),
       judge: (answer, isSwitch) => {
         const golden = this.#guide?.whatIfs.get(answer.script) ?? this.#source;
