@@ -33,6 +33,7 @@ func TestALessonEndsOnItsExercise_CI(t *testing.T) {
 			continue
 		}
 		lessons++
+		lesson, _, _ = strings.Cut(lesson, `<section class="card part-end"`)
 		if last := lesson[strings.LastIndex(lesson, "<h2"):]; !strings.Contains(last, ` goal="`) {
 			t.Errorf("%s: the last section has no exercise: %.60s", name, last)
 		}
