@@ -64,8 +64,9 @@ function missing(goldenLines) {
   }
   if (outputs.length > 0) want(all("noscript .no-script").slice(0, 1), 1, "that scripts are off");
   if (all(".script-notice").some(isSeen)) faults.push("the host is blamed for it");
+  if (all(".when-finished").some(isSeen)) faults.push("a part is called finished");
   const prose = `main :is(h1, h2, h3), main p:not(.script-notice, [data-tab] *)${notHelp}`;
-  want(all(prose), 2, "headings and prose");
+  want(all(`:is(${prose}):not(.when-finished *)`), 2, "headings and prose");
   for (const tab of all(".program-tabs input")) {
     tab.click();
     want(all(`[data-tab=${tab.value}] :is(p, pre)`, tab.closest(".program")), 2, "a tab of code");
