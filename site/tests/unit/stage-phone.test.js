@@ -77,3 +77,11 @@ test("a message that is too wide for its lane takes two lines", async () => {
     .filter(({ within }) => within.message).map(({ name }) => name);
   assert.deepEqual([lines.length, lines.join(" ")], [2, label]);
 });
+
+test("two producers reach a cluster by lanes of their own", async () => {
+  const { lines } = await lastScene(["config replicas=3", "producer till", "producer kiosk",
+    "send tea --from till", "send rice --from kiosk"]);
+  const laneOf = (client) => Math.max(...lines
+    .find(({ within }) => within.wire?.includes(client)).points.map(([x]) => x));
+  assert.ok(laneOf("till") - laneOf("kiosk") > 10);
+});

@@ -21,6 +21,8 @@ import { GUTTER, PILE, pileSeat, stripSeats, stripSizes, stripsHeight } from "./
 const LOW_HEIGHT = 206;
 /** A narrow stage has a line for each of this many producers, and of as many consumers. */
 const LINES = { most: 2, h: 45 };
+/** How far to the right of several brokers their clients' wires pass. */
+const LANES = { inner: 58, outer: 72 };
 
 /** @type {Arranger} */
 export function arrangeCircles(cast, space) {
@@ -162,8 +164,11 @@ function circles(cards, top, clients, isProducer) {
   if (clients === 0) return [];
   if (isNarrow) {
     const lines = isProducer ? Math.floor((area.y - top) / LINES.h) : LINES.most;
-    return Array.from({ length: Math.min(clients, lines) },
-      (_, i) => narrowCircle(cards, (isProducer ? top : area.y + area.h) + 26 + i * LINES.h));
+    const length = Math.min(clients, lines);
+    const first = (isProducer ? top : area.y + area.h) + 26;
+    // Two clients may talk to different brokers, so the nearer one gets a lane of its own.
+    return Array.from({ length }, (_, i) => narrowCircle(cards, first + i * LINES.h,
+      (isProducer ? i > 0 : i < length - 1) ? LANES.inner : LANES.outer));
   }
   const count = Math.min(clients, 3, Math.floor((height - top) / 90));
   const x = isProducer ? 64 : width - 64;
@@ -187,8 +192,8 @@ function circles(cards, top, clients, isProducer) {
   });
 }
 
-/** @type {(cards: Cards, y: number) => Seat} */
-export function narrowCircle({ width, area, isCompact, isCluster }, y) {
+/** @type {(cards: Cards, y: number, clearance?: number) => Seat} */
+export function narrowCircle({ width, area, isCompact, isCluster }, y, clearance) {
   const x = isCompact ? Math.min(width * 0.32, 190)
     : clamp(Math.min(width * 0.37, rightOf(area) - 110), 118, 190);
   const lane = rightOf(area) - (isCompact ? 12 : 36);
@@ -200,7 +205,7 @@ export function narrowCircle({ width, area, isCompact, isCluster }, y) {
     caption: { x: 8, y: y - 23, w: x - 34, h: 46 },
     align: "end",
     rest: [(x + width - 20) / 2, y],
-    toBroker: (card) => isCluster ? pastFollowers(port, card)
+    toBroker: (card) => isCluster ? pastFollowers(port, card, clearance)
       : elbow(port, [lane, y], [lane, clamp(y, card.y, card.y + card.h)]),
     toCoordinator: (end) => y < end.y + end.h ? [port, [end.x, y]]
       : elbow(port, [end.x + end.w / 2, y], [end.x + end.w / 2, end.y + end.h]),
@@ -209,7 +214,7 @@ export function narrowCircle({ width, area, isCompact, isCluster }, y) {
 
 /**
  * Returns the path to one of several brokers from above or below them.
- * @type {(port: Point, card: Box) => Point[]}
+ * @type {(port: Point, card: Box, clearance?: number) => Point[]}
  */
-export const pastFollowers = (port, card) =>
-  detour(port, rightOf(card) + 72, [rightOf(card), middleOf(card) + (port[1] < card.y ? -3 : 3)]);
+export const pastFollowers = (port, card, clearance = LANES.outer) => detour(port,
+  rightOf(card) + clearance, [rightOf(card), middleOf(card) + (port[1] < card.y ? -3 : 3)]);
