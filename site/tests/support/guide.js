@@ -24,7 +24,9 @@ export function guideOf(page, id, lang = "en") {
       const asks = await item.evaluate((li) =>
         li.matches(":has(> button):has(.guess):not(:has([aria-pressed=true]))"));
       await steps.nth(index).press("Space");
-      if (asks) await item.locator(".guess-choices button").first().press("Space");
+      if (!asks) return;
+      // press() does not wait for a hidden button, and the key would go to the step again.
+      await item.locator(".guess-choices button").filter({ visible: true }).first().press("Space");
     },
     /** @param {string | RegExp} expected such as "done next later" */
     hasStatuses: (expected) => expect.poll(statuses, { intervals: [20, 50, 100] })
