@@ -23,7 +23,7 @@ export async function lessonHeights(browser, url, viewport) {
     // A stage is replaced when the cluster view arrives, but the box around it stays.
     for (const box of await page.locator("main > .part .player-box").all()) {
       await box.scrollIntoViewIfNeeded();
-      await box.locator(".canvas").waitFor();
+      await box.locator(".canvas, [part=batch]").first().waitFor();
     }
     heights.push(await page.evaluate(() => document.documentElement.scrollHeight));
   }

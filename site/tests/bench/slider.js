@@ -18,7 +18,7 @@ export async function sliderTimes(page) {
   if (await skip.count() > 0) await skip.dispatchEvent("click");
   await input.click();
   await page.waitForFunction((player) =>
-    Reflect.get(document.getElementById(player) ?? {}, "state") === "own", id);
+    Reflect.get(document.getElementById(player) ?? {}, "result")?.script.includes("# slider"), id);
 
   const count = Number(await input.getAttribute("max")) + 1;
   const start = Number(await input.inputValue());
