@@ -165,10 +165,10 @@ async function weight() {
  * @returns {Promise<Row[]>}
  */
 async function slider(mode, chapter) {
-  return withColdPage(browser, `${site.url}en/${chapter}.html`, async (page) => {
-    const values = await sliderTimes(page);
-    return [{ what: `from a slider to its picture, in ${mode}`, unit: "ms", values }];
-  });
+  // A move takes one frame or two, and a slider has few values, so one page says too little.
+  const rounds = await repeat(ROUNDS,
+    () => withColdPage(browser, `${site.url}en/${chapter}.html`, sliderTimes));
+  return [{ what: `from a slider to its picture, in ${mode}`, unit: "ms", values: rounds.flat() }];
 }
 
 /** @returns {Promise<Row[]>} */

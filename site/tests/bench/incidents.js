@@ -46,7 +46,9 @@ export async function firstEvidence(browser, url) {
 export async function replayTimes(page) {
   const button = (/** @type {string} */ key) =>
     page.getByRole("button", { name: text("en", key), exact: true });
-  await button("incident.test").waitFor();
+  // The last release, which is measured too, calls it Replay.
+  const testFix = button("incident.test").or(button("incident.replay"));
+  await testFix.waitFor();
   const times = [];
   for (const change of await page.locator(".changes select").all()) {
     const { current, values } = await change.evaluate((/** @type {HTMLSelectElement} */ menu) =>
@@ -54,7 +56,7 @@ export async function replayTimes(page) {
     for (const value of values.filter((each) => each !== current)) {
       // A plain string would also match an option's label, and some labels are small numbers.
       await change.selectOption({ value });
-      const { ms, isSolved } = await timeReplay(button("incident.test"));
+      const { ms, isSolved } = await timeReplay(testFix);
       times.push(ms);
       if (isSolved) await button("incident.try-another").click();
     }
