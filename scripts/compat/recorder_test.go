@@ -2,6 +2,7 @@ package compat
 
 import (
 	"cmp"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -27,8 +28,9 @@ func versionsOf(t *testing.T, pattern string) (paths []string) {
 	t.Helper()
 	releases, err := filepath.Glob(filepath.Join("testdata", "v*"))
 	check(t, err)
-	byLength := func(a, b string) int { return cmp.Compare(len(a), len(b)) }
-	slices.SortStableFunc(releases, byLength) // v10 comes after v9
+	slices.SortFunc(releases, func(a, b string) int {
+		return cmp.Compare(versionOf(t, a), versionOf(t, b))
+	})
 	for _, release := range releases {
 		found, err := filepath.Glob(filepath.Join(release, pattern))
 		check(t, err)
@@ -45,6 +47,27 @@ func recorded(t *testing.T, pattern string) []string {
 		t.Fatalf("no release has %s", pattern)
 	}
 	return paths
+}
+
+// inForce returns the records of a release that match a pattern, by their file names. Each is the
+// release's own, or else that of the newest release before it.
+func inForce(t *testing.T, release, pattern string) map[string]string {
+	t.Helper()
+	paths := map[string]string{}
+	for _, path := range versionsOf(t, pattern) {
+		if versionOf(t, path) <= versionOf(t, release) {
+			paths[filepath.Base(path)] = path
+		}
+	}
+	return paths
+}
+
+// versionOf returns the number of the release that a path in testdata belongs to.
+func versionOf(t *testing.T, path string) (version int) {
+	t.Helper()
+	_, err := fmt.Sscanf(recordName(path), "v%d", &version)
+	check(t, err)
+	return version
 }
 
 // olderRecords returns a file, with its exceptions, of each release before the one being recorded.

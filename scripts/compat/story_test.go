@@ -19,17 +19,18 @@ const storyNames = "story-names.txt"
 
 type object = map[string]any
 
-// requireStories compares the story of each demo and recorded scenario with its record.
+// requireStories compares the story of each demo and recorded scenario with its record. A release
+// without a record of its own has that of the release before, though it may know more names.
 func (k klog) requireStories(t *testing.T) {
+	teller := storyTeller{klog: k, told: map[string][]byte{}}
 	if recording != "" {
 		names := map[string]bool{}
 		collect := func(name string) bool { names[name] = true; return true }
-		for name, story := range k.stories(t, filepath.Join("testdata", recording)) {
+		for name, story := range teller.storiesOf(t, filepath.Join("testdata", recording)) {
 			record(t, name, outlineOf(t, story, collect))
 		}
 		recordLines(t, storyNames, slices.Sorted(maps.Keys(names)))
 	}
-	var fields []string
 	released := map[string]bool{}
 	isReleased := func(name string) bool { return released[name] }
 	for _, folder := range recorded(t, "stories") {
@@ -41,26 +42,29 @@ func (k klog) requireStories(t *testing.T) {
 				released[name] = true
 			}
 		}
-		for name, story := range k.stories(t, release) {
-			path := filepath.Join(release, name)
-			if !exists(path) && len(versionsOf(t, name)) > 0 { // an older release has this story
-				continue
-			}
-			requireEqual(t, path, outlineOf(t, story, isReleased))
-			fields = append(fields, jsonFields(t, "story", story)...)
+		records := inForce(t, release, "stories/*")
+		for name, story := range teller.storiesOf(t, release) {
+			requireEqual(t, records[filepath.Base(name)], outlineOf(t, story, isReleased))
 		}
+	}
+	var fields []string
+	for _, story := range teller.told {
+		fields = append(fields, jsonFields(t, "story", story)...)
 	}
 	requireReleased(t, "story.txt", fields)
 }
 
-// stories returns today's story JSON for a release's scenarios, by the name of its record.
-func (k klog) stories(t *testing.T, release string) map[string][]byte {
+// storyTeller runs each command once, however many releases have it.
+type storyTeller struct {
+	klog klog
+	told map[string][]byte // the story JSON, by the command and its input
+}
+
+// storiesOf returns today's story JSON for a release's scenarios, by the name of its record.
+func (s storyTeller) storiesOf(t *testing.T, release string) map[string][]byte {
 	all := map[string][]byte{}
 	add := func(name, command string, script []byte) {
-		out, _ := k.pipe(t, script, t.TempDir(), command+" --format json --story")
-		var result struct{ Story json.RawMessage }
-		check(t, json.Unmarshal(out, &result))
-		all["stories/"+name+".txt"] = result.Story
+		all["stories/"+name+".txt"] = s.tell(t, command, script)
 	}
 	for _, demo := range []string{"produce-demo --truncate-tail", "dedup-demo --resend",
 		"recovery-demo"} {
@@ -69,14 +73,23 @@ func (k klog) stories(t *testing.T, release string) map[string][]byte {
 	for _, name := range []string{"tour", "slip"} {
 		add(name, "play -", []byte(scripts[name]))
 	}
-	paths, err := filepath.Glob(filepath.Join(release, "scenarios", "*"))
-	check(t, err)
-	for _, path := range paths {
+	for name, path := range inForce(t, release, "scenarios/*") {
 		archive, err := txtar.ParseFile(path)
 		check(t, err)
-		add(strings.TrimSuffix(filepath.Base(path), ".txtar"), "play -", archive.Files[0].Data)
+		add(strings.TrimSuffix(name, ".txtar"), "play -", archive.Files[0].Data)
 	}
 	return all
+}
+
+func (s storyTeller) tell(t *testing.T, command string, script []byte) []byte {
+	key := command + "\n" + string(script)
+	if s.told[key] == nil {
+		out, _ := s.klog.pipe(t, script, t.TempDir(), command+" --format json --story")
+		var result struct{ Story json.RawMessage }
+		check(t, json.Unmarshal(out, &result))
+		s.told[key] = result.Story
+	}
+	return s.told[key]
 }
 
 // outline is a story as a program for one release reads it: a line for each event, change and
