@@ -13,7 +13,7 @@ import (
 type area struct{ name, exceptions string }
 
 // corrections lists each exception under the last format version that had the wrong result. The
-// manual has a table for each version, so that whoever upgrades can skip the older ones.
+// upgrade notes have a table for each version, so that whoever upgrades can skip the older ones.
 var corrections = map[int][]area{
 	6: {
 		{"the workshop", "workshop-verdicts"},
@@ -43,6 +43,14 @@ var corrections = map[int][]area{
 		{"scenarios", "long-dash-options operations-limit reelected-leader"},
 		{"embedding", "exercise-goals"},
 	},
+}
+
+// upgradeNotes returns the page with a version's notes. Release 1.0.0 is version 6.
+func upgradeNotes(version int) string {
+	if version < 6 {
+		return "scripts/compat/testdata/README.md"
+	}
+	return "compatibility.md"
 }
 
 func TestEachExceptionHasAReasonAndAmendsOnlyResults(t *testing.T) {
@@ -75,7 +83,7 @@ func TestManualTables(t *testing.T) {
 				table.Add(a.name, e.reason)
 			}
 		}
-		doctable.Check(t, "compatibility.md", fmt.Sprint("exceptions-", version), table.String())
+		doctable.Check(t, upgradeNotes(version), fmt.Sprint("exceptions-", version), table.String())
 	}
 	for name := range unlisted {
 		t.Errorf("add the exception %s to corrections in manual_test.go", name)

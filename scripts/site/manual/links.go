@@ -73,13 +73,12 @@ func (r *resolver) rewrite(p *Page, link *ast.Link) {
 		link.Destination = []byte(courseFolders[lang] + name + ".html" + fragment)
 		return
 	}
-	isMarkdown := path.Ext(file) == ".md"
-	if isMarkdown && fragment != "" && !r.page(file).HasID(id) {
+	if path.Ext(file) == ".md" && fragment != "" && !r.page(file).HasID(id) {
 		r.errs.Add(p.pos(link), "link to %s: %s has no such heading", to, file)
 	}
 	switch {
 	case relative == "": // a heading of this page
-	case isMarkdown && path.Dir(file) == Dir:
+	case isPage(file):
 		link.Destination = []byte(nameOf(file) + ".html" + fragment)
 	default:
 		replaceWithPath(link, p.Text(link), file)
