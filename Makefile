@@ -5,7 +5,7 @@ OUT ?= dist
 AT ?=
 RELEASE ?=
 PREFIX ?= $(HOME)/.local
-BENCH ?= beside,tools,npm,build,sizes,workshop,site,edge
+BENCH ?= tools,npm,build,all
 FUZZTIME ?= 10s
 
 # Some shells leave the ~ in PREFIX=~/dir unexpanded.

@@ -1,10 +1,10 @@
-// Command bench measures the rows of the table in site/docs/performance.md, and rewrites them.
+// Command bench measures this tree and the last release, and prints each row with its verdict.
 // `make bench` runs it, or in this directory:
 //
 //	go run . [-only PART,PART…] [-dir DIR] [-against COMMIT]
 //
-// It measures the last release too. A regression is marked in the table and listed at the end, and
-// is not an error. This is a module of its own, so that `make test` does not build it.
+// With -only all, it also rewrites the table in site/docs/performance.md. A regression is listed at
+// the end, and is not an error. This is a module of its own, so that `make test` does not build it.
 package main
 
 import (
@@ -13,18 +13,20 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	"kaenlog/scripts/internal/tree"
 )
 
-// parts are the groups of rows. Each has a heading in the table. The workshop, the site and the
-// edge need the npm packages of site/.
+// parts are the groups of rows. The workshop, the site and the edge need the npm packages of site/.
 var parts = map[string]func(*bench) ([]row, error){
 	"site":       (*bench).site,
 	"scenarios":  (*bench).scenarios,
@@ -39,17 +41,18 @@ var parts = map[string]func(*bench) ([]row, error){
 
 func main() {
 	only := flag.String("only", "scenarios,kafka-mode,audit,growth,serve",
-		"the parts to measure; the others are sizes, workshop, site and edge")
+		"the parts to measure; the others are sizes, workshop, site and edge, "+
+			"and all measures every part and rewrites the manual's table")
 	dir := flag.String("dir", "", "directory for temporary files, which selects the disk to "+
 		"measure (default: .build of the repository)")
 	flag.StringVar(&release, "against", lastRelease,
-		"the commit to compare with; for any but the last release, the rows are only printed")
+		"the commit to compare with; only the last release can rewrite the manual's table")
 	if flag.Parse(); flag.NArg() > 0 {
 		flag.Usage()
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	err := run(ctx, strings.Split(*only, ","), *dir)
+	err := run(ctx, *only, *dir)
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "bench:", err)
@@ -67,7 +70,11 @@ type bench struct {
 	sites   []string // built from those
 }
 
-func run(ctx context.Context, names []string, dir string) error {
+func run(ctx context.Context, only, dir string) error {
+	names := strings.Split(only, ",")
+	if only == "all" {
+		names = slices.Sorted(maps.Keys(parts))
+	}
 	for _, name := range names {
 		if parts[name] == nil {
 			return fmt.Errorf("unknown part %q: see -help", name)
@@ -92,32 +99,35 @@ func run(ctx context.Context, names []string, dir string) error {
 	}
 	var all []row
 	for _, name := range names {
-		rows, err := b.update(name)
+		rows, err := b.measure(name)
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, cmp.Or(context.Cause(ctx), err))
 		}
 		all = append(all, rows...)
 	}
-	fmt.Print(summary(all))
-	return nil
+	fmt.Print("\n", summary(all))
+	// The manual's figures come from one machine in one run, so no other run may replace some.
+	if only != "all" || release != lastRelease {
+		return nil
+	}
+	fmt.Println("rewriting the table in", manualPage)
+	return saveTable(filepath.Join(b.root, manualPage), manualTable(all, conditions()))
 }
 
-// update measures a part, prints its rows and saves them.
-func (b *bench) update(name string) ([]row, error) {
-	fmt.Println("measuring", name)
+// measure measures a part, and prints its rows.
+func (b *bench) measure(name string) ([]row, error) {
+	fmt.Printf("\nmeasuring %s\n", name)
+	start := time.Now()
 	rows, err := parts[name](b)
 	if err != nil {
 		return nil, err
 	}
-	text := heading(name) + ": " + conditions() + " |\n"
+	fmt.Printf("%s took %s: %s%s\n", name, time.Since(start).Round(time.Second), conditions(), load())
+	fmt.Printf("| what | result | ratio to %s | goal | verdict |\n", release)
 	for _, r := range rows {
-		text += r.markdown()
+		fmt.Print(r.markdown())
 	}
-	fmt.Print(text)
-	if release != lastRelease {
-		return rows, nil
-	}
-	return rows, savePart(filepath.Join(b.root, "site", "docs", "performance.md"), name, text)
+	return rows, nil
 }
 
 // command returns a command that runs in dir and reports its errors.

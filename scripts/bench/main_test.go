@@ -1,11 +1,8 @@
 package main
 
 import (
-	"errors"
 	"io"
 	"math"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -119,32 +116,8 @@ func TestEachSourceHasItsOwnWorstLevel(t *testing.T) {
 	}
 }
 
-func TestSavingAPartKeepsTheRestOfThePage(t *testing.T) {
-	const a, b = "| **a**: old |\n| one | **missed** |\n| two |\n", "| **b** |\n| three |\n"
-	const page = "# Title\n\n" + a + b + "\n| another table |\n"
-	file := filepath.Join(t.TempDir(), "page.md")
-	for part, old := range map[string]string{"a": a, "b": b} {
-		err := errors.Join(os.WriteFile(file, []byte(page), 0o644), savePart(file, part, "new\n"))
-		if got, _ := os.ReadFile(file); string(got) != strings.Replace(page, old, "new\n", 1) {
-			t.Errorf("part %s: %v\n%s", part, err, got)
-		}
-	}
-	if savePart(file, "c", "new\n") == nil {
-		t.Error("a part without a heading was saved")
-	}
-}
-
-func TestTheManualHasAHeadingForEachPart(t *testing.T) {
-	page, err := os.ReadFile("../../site/docs/performance.md")
-	for name := range parts {
-		if n := strings.Count(string(page), heading(name)); n != 1 {
-			t.Errorf("%d headings for %s, %v", n, name, err)
-		}
-	}
-}
-
 func TestAnUnknownPartIsNamed(t *testing.T) {
-	err := run(t.Context(), []string{"sizes", "nothing"}, t.TempDir())
+	err := run(t.Context(), "sizes,nothing", t.TempDir())
 	if err == nil || !strings.Contains(err.Error(), `"nothing"`) {
 		t.Errorf("got %v", err)
 	}

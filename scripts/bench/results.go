@@ -14,7 +14,7 @@ import (
 // tolerance is how many times the last release's cost a row may have.
 const tolerance = 1.1
 
-// row is a line of the table. The scripts of site/tests/bench print it as JSON.
+// row is a line of the report. The scripts of site/tests/bench print it as JSON.
 type row struct {
 	What, Unit string
 	Values     []float64 // a cost, in each round
@@ -158,23 +158,7 @@ func quantile(values []float64, q float64) float64 {
 	return (1-fraction)*sorted[index] + fraction*sorted[index+1]
 }
 
-// heading is how the first line of a part begins.
-func heading(part string) string { return "| **" + part + "**" }
-
-// savePart replaces a part's heading and rows in a Markdown file.
-func savePart(file, part, text string) error {
-	page, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	at := regexp.MustCompile(regexp.QuoteMeta(heading(part)) + `.*\n(\| [^*].*\n)*`).FindIndex(page)
-	if at == nil {
-		return fmt.Errorf("%s has no line that begins with %q", file, heading(part))
-	}
-	return os.WriteFile(file, slices.Replace(page, at[0], at[1], []byte(text)...), 0o644)
-}
-
-// conditions describes the day and the machine. The CPU and its load are known on Linux only.
+// conditions describes the day and the machine. The CPU is known on Linux only.
 func conditions() string {
 	facts := []string{time.Now().UTC().Format(time.DateOnly), runtime.Version(),
 		fmt.Sprint(runtime.NumCPU(), " cores")}
@@ -182,9 +166,15 @@ func conditions() string {
 	if model := regexp.MustCompile(`model name\s*: (.*)`).FindSubmatch(cpus); model != nil {
 		facts = append(facts, string(model[1]))
 	}
-	if load, err := os.ReadFile("/proc/loadavg"); err == nil {
-		lastMinute, _, _ := strings.Cut(string(load), " ")
-		facts = append(facts, "load "+lastMinute)
-	}
 	return strings.Join(facts, ", ")
+}
+
+// load returns the last minute's load average as an addition to conditions, or "" if it is unknown.
+func load() string {
+	averages, err := os.ReadFile("/proc/loadavg")
+	if err != nil {
+		return ""
+	}
+	lastMinute, _, _ := strings.Cut(string(averages), " ")
+	return ", load " + lastMinute
 }

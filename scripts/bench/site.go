@@ -23,6 +23,9 @@ func (b *bench) node(result any, env []string, script string, args ...string) er
 // remark matches the part of a row's name that may differ between the sources.
 var remark = regexp.MustCompile(` \(.*\)`)
 
+// name identifies a row in every source and every run.
+func (r row) name() string { return remark.ReplaceAllString(r.What, "") }
+
 // withRelease measures rows in what was built from each source, and gives this tree's rows the
 // values of the release's. A measurement may need what the release lacks, so that may fail there.
 func withRelease(built []string, measure func(built string) ([]row, error)) ([]row, error) {
@@ -37,10 +40,10 @@ func withRelease(built []string, measure func(built string) ([]row, error)) ([]r
 	}
 	values := map[string][]float64{}
 	for _, r := range released {
-		values[remark.ReplaceAllString(r.What, "")] = r.Values
+		values[r.name()] = r.Values
 	}
 	for i, r := range rows {
-		rows[i].Released = values[remark.ReplaceAllString(r.What, "")]
+		rows[i].Released = values[r.name()]
 	}
 	return rows, nil
 }

@@ -66,13 +66,14 @@ var slowChecks = []step{
 	{"mutations", "the tests catch injected bugs", (*session).mutations},
 }
 
-// benchmarks judge nothing. Except for go, they rewrite their rows in site/docs/performance.md.
+// benchmarks judge nothing, and print their rows. Only all also rewrites site/docs/performance.md.
 var benchmarks = []step{
 	{"beside", "scenarios, growth, and klog serve beside Kafka", (*session).besideBench},
 	{"tools", "install what the benchmarks need", (*session).installBenchTools},
 	{"npm", "development tools of site/, pinned by its lock file", (*session).installNpm},
 	{"go", "the engine's Go benchmarks", (*session).goBench},
 	{"build", "build the site and its downloads", (*session).build},
+	{"all", "beside, sizes, workshop, site and edge in one run", (*session).allBench},
 	{"sizes", "sizes and their targets", (*session).sizesBench},
 	{"workshop", "the workshop's verdicts", (*session).workshopBench},
 	{"site", "a learner's waits", (*session).siteBench},
@@ -287,6 +288,13 @@ func (s *session) besideBench() error {
 		return err
 	}
 	return s.show(command{dir: benchDir, args: []string{"go", "run", "."}})
+}
+
+func (s *session) allBench() error {
+	if err := s.installJava(); err != nil {
+		return err
+	}
+	return s.onSite("bench:all", desktopChromium)
 }
 
 func (s *session) sizesBench() error {
