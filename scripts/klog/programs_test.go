@@ -104,7 +104,7 @@ func TestLessonProgramsRunInGo_CI(t *testing.T) {
 	language := loadLessonPrograms(t, "go")
 	if !testtier.Includes(testtier.Full) {
 		// A reader's setup asks the network each time. The programs' module has the same releases.
-		language.Setup = nil
+		language.Setup = []string{"go mod download"}
 		language.Contents["go.mod"] = readRootFile(t, program.Dir+"/go.mod")
 		language.Contents["go.sum"] = readRootFile(t, program.Dir+"/go.sum")
 	}
