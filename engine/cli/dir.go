@@ -61,7 +61,7 @@ func (d dirNames) retell(text string) (told string, mentioned bool) {
 	for i := 0; i < len(text); {
 		found := ""
 		if startsWord(text, i) {
-			for up := d.name; found == "" && up != "."; up = path.Dir(up) {
+			for up := d.name; found == "" && up != path.Dir(up); up = path.Dir(up) {
 				if strings.HasPrefix(text[i:], up) && isPath(text, i, up) {
 					found = up
 				}

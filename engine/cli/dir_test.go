@@ -132,3 +132,12 @@ func TestAFailureInADirectoryKeepsItsCause(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestTypedPathsKeepsAMessageIfTheNameIsAsTyped(t *testing.T) {
+	for _, name := range []string{"/a", "/a/b", "/", "..", "", ".", "a/../b", "a//b"} {
+		message := "open " + name + ": denied"
+		if got := TypedPaths(name, name, message); got != message {
+			t.Errorf("%q: got %q, want %q", name, got, message)
+		}
+	}
+}

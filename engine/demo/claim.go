@@ -78,8 +78,9 @@ func (c *claimed) Create(name string) (vfs.File, error) {
 // Errors: ErrForeign and ErrRunning, nothing was touched; the file system's own, then what a
 // demo wrote earlier may be gone in part, and nothing else.
 func acquire(fsys vfs.FS, dir string) (*claimed, error) {
-	if dir == "" || !fs.ValidPath(dir) {
-		return nil, fmt.Errorf("invalid directory path %q", dir)
+	if !fs.ValidPath(dir) {
+		return nil, fmt.Errorf("invalid path %q: use a clean path relative to the file system's root",
+			dir)
 	}
 	switch st, err := fsys.Stat(dir); {
 	case errors.Is(err, fs.ErrNotExist):

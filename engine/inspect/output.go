@@ -28,7 +28,7 @@ func (o *output) write(fill func() error) (err error) {
 	} else if o.dry {
 		return fill()
 	}
-	for dir := o.Name; dir != "."; dir = path.Dir(dir) {
+	for dir := o.Name; dir != path.Dir(dir); dir = path.Dir(dir) {
 		if _, err := o.FS.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 			o.created = slices.Insert(o.created, 0, dir)
 		}

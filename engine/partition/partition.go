@@ -128,6 +128,8 @@ type Partition struct {
 // from the last segment that holds a batch or, with Config.Snapshots or Config.Transactions, for
 // the whole log.
 //
+// dir is a path in fsys, such as "data/orders-0", and never an absolute one: see vfs.FS.
+//
 // A torn tail is left as it is: reads work, produces are refused until TruncateTail.
 //
 // Errors: see segment.Open.

@@ -70,6 +70,9 @@ func (a *adapter) OpenAppend(name string) (File, error) {
 func (a *adapter) Create(name string) (File, error) { return a.create(name, ordinary) }
 
 func (a *adapter) CreateLike(name, like string) (File, error) {
+	if err := checkPaths("stat", like); err != nil {
+		return nil, err
+	}
 	info, err := hackpadfs.LstatOrStat(a.under, like)
 	if err != nil {
 		return nil, err
@@ -85,6 +88,9 @@ func (a *adapter) CreateLike(name, like string) (File, error) {
 const ordinary = hackpadfs.FileMode(0o644)
 
 func (a *adapter) create(name string, perm hackpadfs.FileMode) (File, error) {
+	if err := checkPaths("create", name); err != nil {
+		return nil, err
+	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if _, err := hackpadfs.LstatOrStat(a.under, name); err == nil {
@@ -102,6 +108,9 @@ func (a *adapter) create(name string, perm hackpadfs.FileMode) (File, error) {
 }
 
 func (a *adapter) openLocked(name string, flags int, perm hackpadfs.FileMode) (File, error) {
+	if err := checkPaths("open", name); err != nil {
+		return nil, err
+	}
 	f, err := hackpadfs.OpenFile(a.under, name, flags, perm)
 	if err != nil {
 		return nil, err // f may be a non-nil shell beside an error; it is dropped
@@ -134,6 +143,9 @@ func (a *adapter) closed(f *file) {
 }
 
 func (a *adapter) ReadDir(name string) ([]Entry, error) {
+	if err := checkPaths("readdir", name); err != nil {
+		return nil, err
+	}
 	list, err := hackpadfs.ReadDir(a.under, name)
 	if err != nil {
 		return nil, err
@@ -157,6 +169,9 @@ func (a *adapter) ReadDir(name string) ([]Entry, error) {
 }
 
 func (a *adapter) Stat(name string) (Entry, error) {
+	if err := checkPaths("stat", name); err != nil {
+		return Entry{}, err
+	}
 	info, err := hackpadfs.LstatOrStat(a.under, name)
 	if err != nil {
 		return Entry{}, err
@@ -169,10 +184,16 @@ func (a *adapter) Stat(name string) (Entry, error) {
 }
 
 func (a *adapter) MkdirAll(name string) error {
+	if err := checkPaths("mkdir", name); err != nil {
+		return err
+	}
 	return hackpadfs.MkdirAll(a.under, name, 0o755)
 }
 
 func (a *adapter) Remove(name string) error {
+	if err := checkPaths("remove", name); err != nil {
+		return err
+	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.open[name].inUse() {
@@ -182,6 +203,9 @@ func (a *adapter) Remove(name string) error {
 }
 
 func (a *adapter) Rename(from, to string) error {
+	if err := checkPaths("rename", from, to); err != nil {
+		return err
+	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for _, top := range [...]string{from, to} {
@@ -195,6 +219,10 @@ func (a *adapter) Rename(from, to string) error {
 	}
 	if _, err := a.Stat(path.Dir(to)); err != nil {
 		return fmt.Errorf("renaming %s to %s: %w", from, to, err)
+	}
+	// mem would move a directory into itself, and so lose everything in it.
+	if from == "." || strings.HasPrefix(to, from+"/") {
+		return fmt.Errorf("renaming %s to %s, which is inside it: %w", from, to, hackpadfs.ErrInvalid)
 	}
 	return hackpadfs.Rename(a.under, from, to)
 }
@@ -214,6 +242,9 @@ func (a *adapter) openWithin(top string) (name string, found bool) {
 func (a *adapter) SyncDir(name string) error {
 	if !a.durable {
 		return nil
+	}
+	if err := checkPaths("sync", name); err != nil {
+		return err
 	}
 	d, err := hackpadfs.OpenFile(a.under, name, hackpadfs.FlagReadOnly, 0)
 	if err != nil {

@@ -1,5 +1,7 @@
 package vfs
 
+import "errors"
+
 // LockFileName is the lock file in a Kafka data root. Windows cannot lock a directory, so there
 // a locked directory also gets an empty file of this name. The file alone locks nothing.
 const LockFileName = ".lock"
@@ -30,6 +32,9 @@ func Lock(fsys FS, dir string, o LockOptions) (unlock func(), err error) {
 	}
 	// Embedding an FS hides its optional methods, but its files still lead to the adapter.
 	opened, err := fsys.Open(dir)
+	if errors.Is(err, invalidPath{}) {
+		return nil, err
+	}
 	if err != nil {
 		return func() {}, nil // an FS need not be able to open a directory
 	}

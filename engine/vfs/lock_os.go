@@ -16,6 +16,9 @@ import (
 
 // Lock implements Locker.
 func (a *adapter) Lock(dir string, o LockOptions) (func(), error) {
+	if err := checkPaths("lock", dir); err != nil {
+		return nil, err
+	}
 	osDir, err := a.osPath(dir)
 	if err != nil {
 		return nil, err

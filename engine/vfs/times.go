@@ -11,6 +11,9 @@ import (
 
 // ModifiedMs returns a file's modification time in milliseconds since 1970.
 func (a *adapter) ModifiedMs(name string) (int64, error) {
+	if err := checkPaths("stat", name); err != nil {
+		return 0, err
+	}
 	info, err := hackpadfs.LstatOrStat(a.under, name)
 	if err != nil {
 		return 0, err
@@ -20,5 +23,8 @@ func (a *adapter) ModifiedMs(name string) (int64, error) {
 
 // SetModifiedMs sets a file's modification time.
 func (a *adapter) SetModifiedMs(name string, ms int64) error {
+	if err := checkPaths("chtimes", name); err != nil {
+		return err
+	}
 	return hackpadfs.Chtimes(a.under, name, time.UnixMilli(ms), time.UnixMilli(ms))
 }

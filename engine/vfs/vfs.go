@@ -34,7 +34,8 @@ var (
 )
 
 // FS is what the engine needs of a file system. Names are slash-separated, relative to its
-// root, valid under io/fs.ValidPath; "." is the root.
+// root, valid under io/fs.ValidPath; "." is the root. The file systems of FromHackpad and NewMemory
+// refuse any other name, such as "/a", "./a", "a/" or "", with fs.ErrInvalid.
 //
 // Concurrency: all methods may be called from many goroutines.
 type FS interface {
@@ -77,7 +78,8 @@ type FS interface {
 	// Rename gives a file or a directory another name; a file that stood there is replaced.
 	//
 	// Errors: fs.ErrNotExist, also for the new name's directory; ErrExist when a directory
-	// stands there; ErrInUse while either file, or one below a directory, is open.
+	// stands there; ErrInUse while either file, or one below a directory, is open; EINVAL if
+	// the new name is inside the old one.
 	Rename(from, to string) error
 
 	// SyncDir makes the names in a directory durable. Windows refuses to sync a directory, so
@@ -156,11 +158,17 @@ func ReadFile(fsys FS, name string) ([]byte, error) {
 // a process that died before it could say so.
 //
 // Durability: when it returns without error, the directory survives a crash.
-// Errors: the file system's. A directory that was made and could not be made durable is taken
-// away again, since no later sync could tell.
+// Errors: fs.ErrInvalid for an invalid name (see FS), with nothing created; the file system's. A
+// directory that was made and could not be made durable is taken away again, since no later sync
+// could tell.
 func MkdirAllSync(fsys FS, dir string) error {
 	if dir == "." {
 		return nil
+	}
+	// Before any parent is created. A caller's own FS may accept a name such as "./a", but the
+	// parents of an absolute path never lead to ".".
+	if err := checkPaths("mkdir", dir); err != nil && (path.IsAbs(dir) || !accepts(fsys, dir)) {
+		return err
 	}
 	parent := path.Dir(dir)
 	if err := MkdirAllSync(fsys, parent); err != nil {
@@ -184,6 +192,12 @@ func MkdirAllSync(fsys FS, dir string) error {
 		_ = fsys.Remove(dir) // the first error is the one to tell
 	}
 	return fmt.Errorf("syncing directory %s: %w", parent, err)
+}
+
+// accepts reports whether fsys can look up name, whether or not it exists.
+func accepts(fsys FS, name string) bool {
+	_, err := fsys.Stat(name)
+	return err == nil || errors.Is(err, fs.ErrNotExist)
 }
 
 // notOurs tells that a directory can't be synced by us at all, and so was made by others: what
