@@ -47,15 +47,31 @@ type NoReplicas struct{}
 // Replicated implements ReplicaGate.
 func (NoReplicas) Replicated(int64) bool { return false }
 
-// Config is what a partition needs to know. Zero sizes mean Kafka's defaults.
+// Config is what a partition needs to know. Only NowMs is required: Open fails without it.
+// OpenReadOnly accepts the zero Config.
+//
+// A limit that is zero has Kafka's default:
+//
+//	MaxMessageBytes     1,048,588 bytes
+//	SegmentBytes        1 GiB
+//	SegmentMs           7 days
+//	IndexBytes          10 MiB
+//	IndexIntervalBytes  4,096 bytes
+//
+// TopicID, Index and LeaderEpoch are used as they are, so zero means partition 0 in epoch 0.
+//
+// Any other field that is zero turns its feature off. The partition then refuses compressed
+// batches, does not fence or expire producers, and ignores transactions. It always recognizes
+// duplicates. But without Snapshots or Transactions, Open restores only the producers of the last
+// segment that holds a batch.
 type Config struct {
 	segment.Config
 
-	TopicID         [16]byte
-	Index           int32        // partition number
+	TopicID         [16]byte     // read only by Serve
+	Index           int32        // partition number; read only by Serve
 	MaxMessageBytes int64        // max.message.bytes: largest batch taken
 	LeaderEpoch     int32        // stamped on every batch
-	NowMs           func() int64 // the broker's clock, for time-based rolling and for expiry
+	NowMs           func() int64 // the clock, in ms since 1970, for rolling, retention and expiry
 
 	// Gate is NoReplicas if it is nil.
 	//
