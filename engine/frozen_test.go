@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"fmt"
 	"go/ast"
+	"go/doc"
 	"go/importer"
 	"go/parser"
 	"go/token"
@@ -42,6 +43,63 @@ func TestFrozenPackagesGetNoNewUsers(t *testing.T) {
 			}
 		}
 	}
+}
+
+// frozenNames are the frozen declarations of packages that are otherwise in use.
+var frozenNames = map[string][]string{
+	"kaenlog/engine/partition": {"Partition.Serve", "ReplicaGate"},
+	"kaenlog/engine/batch":     {"AppendRewritten"},
+}
+
+// A list of packages, and often an editor, shows only the first sentence of a doc comment.
+func TestWhatIsFrozenSaysSoInItsFirstSentence(t *testing.T) {
+	check := func(pkg, name, comment string) {
+		if first := new(doc.Package).Synopsis(comment); !strings.Contains(first, " is frozen") {
+			t.Errorf(`%s: begin the doc comment with "%s is frozen", not %q`, pkg, name, first)
+		}
+	}
+	for pkg := range frozenPackages {
+		check(pkg, "Package "+path.Base(pkg), docComments(t, pkg)[""])
+	}
+	for pkg, names := range frozenNames {
+		comments := docComments(t, pkg)
+		for _, name := range names {
+			check(pkg, name, comments[name])
+		}
+	}
+}
+
+// docComments returns the comments of a package's functions, types and methods (as Type.Method).
+// The package's own comment has the key "".
+func docComments(t *testing.T, pkg string) map[string]string {
+	t.Helper()
+	set := token.NewFileSet()
+	var files []*ast.File
+	for _, f := range goFiles(t) {
+		if f.isTest || path.Join("kaenlog", f.dir) != pkg {
+			continue
+		}
+		file, err := parser.ParseFile(set, f.name, f.text, parser.ParseComments)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files = append(files, file)
+	}
+	docs, err := doc.NewFromFiles(set, files, pkg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	comments := map[string]string{"": docs.Doc}
+	for _, function := range docs.Funcs {
+		comments[function.Name] = function.Doc
+	}
+	for _, typ := range docs.Types {
+		comments[typ.Name] = typ.Doc
+		for _, method := range typ.Methods {
+			comments[typ.Name+"."+method.Name] = method.Doc
+		}
+	}
+	return comments
 }
 
 // staticcheck does not report a deprecated name that is used inside its own module.

@@ -2,7 +2,9 @@ package batch
 
 import "slices"
 
-// AppendRewritten appends src again with the records that keep says true to, as a compaction
+// AppendRewritten is frozen: it keeps working, but new code should not use it.
+//
+// It appends src again with the records that keep says true to, as a compaction
 // does. Length, count and CRC are made anew. All else of the header stays: producer id, epoch
 // and base sequence, base offset and last offset delta, so that the producer's window rebuilt
 // from the copy is the same as from src; timestamps, leader epoch and attributes too. The kept

@@ -1,3 +1,6 @@
+// Package cut is frozen: it keeps working, but new code should not use it.
+// Write a new experiment as a script for package scenario.
+//
 // Package cut cuts the recovery demo's torn log at any of its bytes and lets the engine have what
 // is left of the file: every cut recovered, or one cut and a batch appended behind it, with the
 // torn tail cut off before or not.
@@ -7,9 +10,6 @@
 //
 // Each length is a file of its own, that the engine opens and recovers; nothing is known of it
 // beforehand. What the engine says of it is held against the bytes that were given to it.
-//
-// The package is frozen: it is released and keeps working, but gets no new features or users.
-// Write a new experiment as a script for package scenario.
 package cut
 
 import (

@@ -30,7 +30,8 @@ var (
 	ErrFenced     = kerr.New(kerr.InvalidProducerEpoch, "producer fenced by a newer epoch")
 )
 
-// ReplicaGate says whether replicas have everything up to an offset, for acks -1.
+// ReplicaGate is frozen: it keeps working, but new code should not use it. It says whether replicas
+// have everything up to an offset, for acks -1.
 //
 // Concurrency: called from many goroutines, outside every lock.
 //

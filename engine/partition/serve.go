@@ -17,7 +17,8 @@ var (
 	ErrUnheard          = request.ErrUnheard
 )
 
-// Serve answers the requests on one connection until it ends: see Conn.Serve.
+// Serve is frozen: it keeps working, but new code should not use it. It answers the requests on one
+// connection until it ends: see Conn.Serve.
 //
 // Deprecated: use kafkaapi.Broker.Handle, which answers real clients.
 func (p *Partition) Serve(conn io.ReadWriter) error { return p.Attach(conn).Serve() }

@@ -1,3 +1,6 @@
+// Package picture is frozen: it keeps working, but new code should not use it.
+// Draw a new picture from the messages and state that package scenario reports.
+//
 // Package picture turns a run of a demo into pictures: lists of shapes, laid out once.
 //
 // The site generator writes them as SVG while a page is built; the page asks the engine for
@@ -12,9 +15,6 @@
 // Read in this order: picture.go (the list), path.go, acks.go, torn.go (what happened, from
 // events), window.go, verdicts.go, marks.go, rebuild.go (what is remembered of a producer),
 // frame.go and batch.go (who writes which byte), field.go (bytes into fields).
-//
-// The package is frozen: it is released and keeps working, but gets no new features or users.
-// Draw a new picture from the messages and state that package scenario reports.
 package picture
 
 import (

@@ -1,3 +1,6 @@
+// Package power is frozen: it keeps working, but new code should not use it.
+// Write a new experiment as a script for package scenario.
+//
 // Package power lets the power fail while a produce request is under way, and counts what is
 // found afterwards: of every state that the crash can leave on the disk, what recovery makes of
 // it, beside what the producer has heard by then.
@@ -15,9 +18,6 @@
 //
 // A broker that does not sync before it answers is this same engine on a file system that says
 // of itself that it is not durable: there the engine has nothing to sync, and passes the station.
-//
-// The package is frozen: it is released and keeps working, but gets no new features or users.
-// Write a new experiment as a script for package scenario.
 package power
 
 import (

@@ -1,3 +1,6 @@
+// Package resend is frozen: it keeps working, but new code should not use it.
+// Write a new experiment as a script for package scenario.
+//
 // Package resend loses requests and answers between a producer and a broker, lets the producer
 // send again, and tells what each side has after every move.
 //
@@ -13,9 +16,6 @@
 //
 // Batches hold two records, one, two, one … With an id the producer counts on whatever happens:
 // a batch that was lost has used its sequences.
-//
-// The package is frozen: it is released and keeps working, but gets no new features or users.
-// Write a new experiment as a script for package scenario.
 package resend
 
 import (
