@@ -3,6 +3,7 @@ package build
 import (
 	"os"
 	"path/filepath"
+	"slices"
 
 	"kaenlog/scripts/site/archive"
 	"kaenlog/scripts/site/output"
@@ -16,13 +17,19 @@ const (
 	sourceFolder = "klog-source/"
 )
 
-const sourceReadme = `This folder has the source code of klog, the command-line tool of kaen-log.
+// sourcePackages match klog and the released Go packages.
+var sourcePackages = []string{klogProgram, "./scripts/kafkatest", "./engine/...", "./wasm/api",
+	"./wasm/bridge", "./wasm/httpapi"}
 
-To install klog, you need Go 1.26 or 1.27, and a network for Go's modules. Run this here:
+const sourceReadme = `This folder has the source code of kaen-log's command-line tool, klog, and
+of its Go packages.
+
+To install klog, you need Go, and a network for Go's modules. Run this here:
 
     go build -o ~/.local/bin/ ./scripts/klog
 
-The manual is in the folder docs/ of the site that this file came from.
+The manual is in the folder docs/ of the site that this file came from. Its page "Install" says
+which version of Go you need, and how to import the packages.
 `
 
 // sourceDownload describes the zip of klog's source. Its size is 0 until it is built.
@@ -42,14 +49,19 @@ func (b *builder) source() error {
 	return b.err
 }
 
-// sourceZip packs the files that compile klog for any system, and its licence.
+// sourceZip packs the files that compile sourcePackages for any system, and their licence.
 func sourceZip(tools toolchain.Go) ([]byte, error) {
-	names, err := tools.SourceFiles(klogProgram)
-	if err != nil {
-		return nil, err
+	names := []string{"go.mod", "go.sum", "LICENSE"}
+	for _, pattern := range sourcePackages {
+		needed, err := tools.SourceFiles(pattern)
+		if err != nil {
+			return nil, err
+		}
+		names = append(names, needed...)
 	}
+	slices.Sort(names)
 	files := output.Files{sourceFolder + "README.txt": []byte(sourceReadme)}
-	for _, name := range append(names, "go.mod", "go.sum", "LICENSE") {
+	for _, name := range slices.Compact(names) {
 		data, err := os.ReadFile(filepath.Join(tools.Root, filepath.FromSlash(name)))
 		if err != nil {
 			return nil, err

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -59,7 +60,7 @@ func TestTheSourceZipHasNoTestsAndNoSite(t *testing.T) {
 		t.Error(err)
 	}
 	err := fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, err error) error {
-		for _, unwanted := range []string{"_test.go", "testdata", "golden/", "site/"} {
+		for _, unwanted := range []string{"_test.go", "testdata", "site/"} {
 			if strings.Contains(name, unwanted) {
 				t.Errorf("the zip has %s", name)
 			}
@@ -71,14 +72,34 @@ func TestTheSourceZipHasNoTestsAndNoSite(t *testing.T) {
 	}
 }
 
-func TestTheSourceZipCompilesKlog_CI(t *testing.T) {
+// publicPackages lists the packages that site/docs/compatibility.md promises.
+func publicPackages(t *testing.T) []string {
+	t.Helper()
+	libraries := runIn(t, "../../..", toolchain.WasmEnv, "go", "list", "-f",
+		`{{if ne .Name "main"}}{{.ImportPath}}{{end}}`, "./engine/...", "./wasm/...",
+		"./scripts/kafkatest")
+	isInternal := func(pkg string) bool { return strings.Contains(pkg, "/internal/") }
+	return slices.DeleteFunc(strings.Fields(libraries), isInternal)
+}
+
+func TestTheSourceZipCompilesKlogAndThePublicPackages_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	dir := unpackedSource(t)
+	packages := append(publicPackages(t), klogProgram)
+	list := append([]string{"go", "list", "-deps"}, packages...)
 	for _, p := range platforms {
-		runIn(t, dir, toolchain.TargetEnv(p.goos, p.goarch), "go", "list", "-deps", klogProgram)
+		runIn(t, dir, toolchain.TargetEnv(p.goos, p.goarch), list...)
 	}
-	// With -trimpath, Go's build cache serves a folder that it has not seen before.
-	runIn(t, dir, nil, "go", "build", "-trimpath", "-o", "bin/", klogProgram)
+	// The code of wasm/bridge is only for GOOS=js, so the compilation below does not see it.
+	listBridge := []string{"go", "list", "-deps", "-f", "{{.GoFiles}}", "./wasm/bridge"}
+	want := runIn(t, "../../..", toolchain.WasmEnv, listBridge...)
+	if got := runIn(t, dir, toolchain.WasmEnv, listBridge...); got != want {
+		t.Error("the zip lacks a file that wasm/bridge needs with GOOS=js")
+	}
+	// With -trimpath, Go's build cache serves a folder that it has not seen before. go build -o
+	// would skip the packages that are not programs.
+	install := append([]string{"go", "install", "-trimpath"}, packages...)
+	runIn(t, dir, []string{"GOBIN=" + filepath.Join(dir, "bin")}, install...)
 	if got := runIn(t, dir, nil, "bin/klog", "version"); got != "klog "+cli.Version+"\n" {
 		t.Errorf("klog version printed %q", got)
 	}
