@@ -2,6 +2,7 @@ package main
 
 import (
 	"path/filepath"
+	"slices"
 
 	"kaenlog/scripts/site/toolchain"
 )
@@ -38,6 +39,15 @@ func (s *session) build() error {
 		return s.runBuilder("build", "-preview")
 	}
 	return s.runBuilder("dist")
+}
+
+// builtSiteEnv tells the Go tests where the whole site is, if this run builds it before them.
+func (s *session) builtSiteEnv() []string {
+	isBuild := func(check step) bool { return check.name == "build" }
+	if s.isFast() || !slices.ContainsFunc(s.steps, isBuild) {
+		return nil
+	}
+	return []string{"KLOG_TEST_DIST=" + filepath.Join(s.root, "dist")}
 }
 
 // checkContent runs the checks of the course that the fast tier's build leaves out.

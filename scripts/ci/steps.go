@@ -184,7 +184,7 @@ func (s *session) goTests() error {
 		}
 		paths = append(paths, p.ImportPath)
 	}
-	return s.goTest(nil, paths...)
+	return s.goTest(s.builtSiteEnv(), paths...)
 }
 
 // usesTiers reports whether the package can have tests outside the fast tier.

@@ -9,8 +9,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-
-	"kaenlog/scripts/testtier"
 )
 
 func TestWrongWordsAreSaidAndNothingIsBuilt(t *testing.T) {
@@ -32,15 +30,6 @@ func TestWrongWordsAreSaidAndNothingIsBuilt(t *testing.T) {
 			t.Errorf("%q: %v, stdout %q, stderr %q; want %q", row.args, err, out.String(),
 				bad.String(), row.says)
 		}
-	}
-}
-
-func TestCheckSaysThatPagesAndSourcesAgree_CI(t *testing.T) {
-	testtier.Require(t, testtier.CI)
-	var out, bad bytes.Buffer
-	err := run(t.Context(), []string{"check"}, &out, &bad)
-	if err != nil || !strings.HasPrefix(out.String(), "all pages are valid: ") {
-		t.Errorf("%v, %q", err, out.String())
 	}
 }
 

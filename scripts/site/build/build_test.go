@@ -15,18 +15,26 @@ import (
 	"kaenlog/scripts/testtier"
 )
 
-// TestTheWholeSite_CI builds the real site once and looks at what came out.
+// builtSite returns a folder with the real site and its downloads. The test runner has built one
+// for the browser tests, and names it in KLOG_TEST_DIST.
+func builtSite(t *testing.T, root string) string {
+	if built := os.Getenv("KLOG_TEST_DIST"); built != "" {
+		return built
+	}
+	out := filepath.Join(t.TempDir(), "dist")
+	if err := Dist(t.Context(), root, out, "", false, io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	return out
+}
+
 func TestTheWholeSite_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	root, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	out := filepath.Join(t.TempDir(), "dist")
-	err = Dist(t.Context(), root, out, "", false, io.Discard)
-	if err != nil {
-		t.Fatal(err)
-	}
+	out := builtSite(t, root)
 	files, err := output.List(out)
 	if err != nil {
 		t.Fatal(err)

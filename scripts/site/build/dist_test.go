@@ -15,8 +15,6 @@ import (
 	"kaenlog/scripts/site/licences"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
-	"kaenlog/scripts/site/toolchain"
-	"kaenlog/scripts/testtier"
 )
 
 // checkDownloads looks at the downloads of a whole site.
@@ -60,6 +58,9 @@ func checkDownloads(t *testing.T, site map[string][]byte) {
 				t.Errorf("%s in the zip leads to a download", list)
 			}
 		}
+	}
+	if !bytes.Contains(inZip[zipFolder+"en/downloads.html"], []byte("copy its whole folder")) {
+		t.Error("the downloads page in the zip does not say how to pass the course on")
 	}
 	t.Run("links of the zip lead to what is in it", func(t *testing.T) { checkLinks(t, inZip) })
 
@@ -217,27 +218,6 @@ func TestWhatIsPutIntoTheShellStaysInItsPlace(t *testing.T) {
 	for _, shell := range []string{"", "@@a@@ @@a@@"} {
 		if _, err := fill([]byte(shell), []mark{{"@@a@@", "x"}}); err == nil {
 			t.Errorf("%q has not one mark", shell)
-		}
-	}
-}
-
-func TestPagesOfADiskSaySo_CI(t *testing.T) {
-	testtier.Require(t, testtier.CI)
-	b := &builder{tools: toolchain.Go{Root: "../../.."}}
-	if err := b.load(); err != nil {
-		t.Fatal(err)
-	}
-	said := map[page.Medium]string{page.Zip: "copy its whole folder", page.Single: "copy this file"}
-	for medium, words := range said {
-		pages, err := b.render(medium, "engine.js")
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !bytes.Contains(pages["en/downloads.html"], []byte(words)) {
-			t.Errorf("the downloads page for %q does not say %q", medium, words)
-		}
-		if (pages[page.ShellName] != nil) != (medium == page.Single) {
-			t.Errorf("%q: %d bytes of %s", medium, len(pages[page.ShellName]), page.ShellName)
 		}
 	}
 }

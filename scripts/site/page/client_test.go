@@ -4,15 +4,25 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"kaenlog/engine/demo"
 	"kaenlog/scripts/testtier"
 )
 
+var clientDataOnce = sync.OnceValues(func() (Client, error) {
+	sources, err := loadRepoOnce()
+	if err != nil {
+		return Client{}, err
+	}
+	return sources.ClientData()
+})
+
+// clientData returns the real site's data for its scripts, which all tests share.
 func clientData(t *testing.T) Client {
 	t.Helper()
-	client, err := repoSources(t).ClientData()
+	client, err := clientDataOnce()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,7 @@ package page
 import (
 	"html"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -13,6 +14,19 @@ import (
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/testtier"
 )
+
+// overlay is a repository with some files replaced.
+type overlay struct {
+	fs.FS
+	files fstest.MapFS
+}
+
+func (o overlay) ReadFile(name string) ([]byte, error) {
+	if f := o.files[name]; f != nil {
+		return f.Data, nil
+	}
+	return fs.ReadFile(o.FS, name)
+}
 
 // rerunsFile returns a record of the newer Kafka's run of some scenarios, with what differed.
 func rerunsFile(t *testing.T, changes map[string][]recording.Change) *fstest.MapFile {
@@ -37,23 +51,20 @@ func rerunsFile(t *testing.T, changes map[string][]recording.Change) *fstest.Map
 
 func TestOnlyAScriptThatKafkaConfirmedHasTheMark_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
-	const changed = "site/content/scenarios/shop-min-bytes.klog"
-	script, err := fs.ReadFile(os.DirFS(repoDir), changed)
-	if err != nil {
-		t.Fatal(err)
-	}
-	repo := overlay{os.DirFS(repoDir), fstest.MapFS{
-		changed: {Data: append(script, "# edited\n"...)},
+	sources := *repoSources(t) // a copy, which needs only its marks loaded again
+	sources.scenarios = maps.Clone(sources.scenarios)
+	sources.scenarios["shop-min-bytes"] += "# edited\n"
+	sources.repo = overlay{sources.repo, fstest.MapFS{
 		"scripts/referee/lessons/" + recording.RerunsFile: rerunsFile(t, map[string][]recording.Change{
 			"shop-long-poll":    nil,
 			"shop-out-of-range": {{Key: "9 expect error=1", Reference: "1", Newer: "0"}},
 		}),
 	}}
-	sources, err := Load(repo)
-	if err != nil {
+	c := sources.newCourse(Assets{})
+	if err := c.run(c.loadMarks); err != nil {
 		t.Fatal(err)
 	}
-	pages := renderFrom(t, sources, testAssets)
+	pages := renderFrom(t, &sources, testAssets)
 	for _, c := range []struct{ page, id, want string }{
 		{"en/04-fetch", "golden-long-poll", "Confirmed on a Kafka 4.1.0 broker"},
 		{"04-fetch", "golden-long-poll", "ยืนยันกับ broker ของ Kafka 4.1.0"},

@@ -30,3 +30,19 @@ func TestABuildWithoutADownloadSaysSoInPlaceOfItsInstructions(t *testing.T) {
 		t.Error("the page has the instructions, or a download of another kind")
 	}
 }
+
+func TestAnOfflineCourseSaysHowToPassItOn(t *testing.T) {
+	said := map[Medium]string{Zip: "copy its whole folder", Single: "copy this file"}
+	for medium, words := range said {
+		site := copySite(t)
+		both("lesson", playground, ":::downloads course\nUnpack it.\n:::\n")(t, site)
+		pages, err := render(site, Assets{Medium: medium}, sampleRepo())
+		if err != nil {
+			t.Fatal(err)
+		}
+		wants(t, string(pages["en/lesson.html"]), words)
+		if (pages[ShellName] != nil) != (medium == Single) {
+			t.Errorf("%q: %d bytes of %s", medium, len(pages[ShellName]), ShellName)
+		}
+	}
+}

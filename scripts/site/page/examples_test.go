@@ -17,12 +17,9 @@ func TestEachScenarioIsInExactlyOneSubject_CI(t *testing.T) {
 		{`{"retries": "lost-ack"}`, `"retries" must be a list of scenarios`},
 		{`{"soups": ["lost-ack"]}`, `missing message "example.subject.soups"`},
 	} {
-		repo := sampleRepo()
-		for name, file := range copySite(t) {
-			repo["site/"+name] = file
-		}
-		repo[examplesFile].Data = []byte(c.json)
-		sources, err := Load(repo)
+		site := copySite(t)
+		site["content/examples.json"].Data = []byte(c.json)
+		sources, err := load(site, sampleRepo())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -155,12 +155,9 @@ func TestAnIncidentBelongsToExactlyOnePart(t *testing.T) {
 }
 
 func TestTheSearchHasOnlyAnIncidentsTitleAndAlert(t *testing.T) {
-	site, repo := copySite(t), sampleRepo()
+	site := copySite(t)
 	addIncident(t, site)
-	for name, file := range site {
-		repo["site/"+name] = file
-	}
-	sources, err := Load(repo)
+	sources, err := load(site, sampleRepo())
 	if err != nil {
 		t.Fatal(err)
 	}

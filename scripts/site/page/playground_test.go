@@ -3,8 +3,6 @@ package page
 import (
 	"encoding/json"
 	"html"
-	"io/fs"
-	"os"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -13,54 +11,25 @@ import (
 	"kaenlog/scripts/testtier"
 )
 
-// overlay is the real repository with some files added or replaced.
-type overlay struct {
-	fs.FS
-	files fstest.MapFS
-}
-
-func (o overlay) ReadFile(name string) ([]byte, error) {
-	if f := o.files[name]; f != nil {
-		return f.Data, nil
-	}
-	return fs.ReadFile(o.FS, name)
-}
-
-func (o overlay) Glob(pattern string) ([]string, error) {
-	added, _ := fs.Glob(o.files, pattern)
-	existing, err := fs.Glob(o.FS, pattern)
-	return append(existing, added...), err
-}
-
-func TestANewChapterNeedsOnlyContentFiles_CI(t *testing.T) {
-	testtier.Require(t, testtier.CI)
+func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {
 	const script = "send mango --drop ack\nresend\nexpect log-end=2\n"
 	const chapter = "---\ntitle: Mango\ndescription: Mango\n---\n\n# Mango {#top}\n\n" +
 		":::playground mango\n\n## Exercise {#exercise}\n\n:::exercise two-mangoes\n" +
 		"Task.\n\n---\n\n- Feedback.\n\n---\n\n1. Hint.\n\n---\n\nWhy.\n:::\n"
-	repo := overlay{os.DirFS(repoDir), fstest.MapFS{}}
-	write := func(name, text string) {
-		repo.files["site/content/"+name] = &fstest.MapFile{Data: []byte(text)}
-	}
-	insert := func(name, after, text string) {
-		src, err := repo.ReadFile("site/content/" + name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		write(name, strings.Replace(string(src), after, after+text, 1))
-	}
+	site := copySite(t)
+	write := func(name, text string) { site["content/"+name] = &fstest.MapFile{Data: []byte(text)} }
 	write("th/mango.md", chapter)
 	write("en/mango.md", chapter)
 	write("scenarios/mango.klog", script)
-	insert("pages.json", `"index"`, `, "mango"`)
-	insert("examples.json", `"lost-ack-plain"`, `, "mango"`)
+	edit(t, site, pageList, `"index"`, `"index", "mango"`)
+	edit(t, site, "content/examples.json", `"lost-ack"`, `"lost-ack", "mango"`)
 	for _, l := range langs {
 		write(l.code+"/messages/mango.json", `{"example.mango": "M", "example.mango.caption": "M"}`)
 	}
 	write("presets/mango.json", `{"two-mangoes": {"script": ["send mango"], "views": "script",
 		"goal": ["expect duplicated=mango"], "solution": ["send mango", "resend"]}}`)
 
-	sources, err := Load(repo)
+	sources, err := load(site, sampleRepo())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -132,12 +132,17 @@ func sampleRepo() fstest.MapFS {
 	return repo
 }
 
-// render renders a repository made of a site folder and some Go code.
-func render(site fstest.MapFS, assets Assets, repo fstest.MapFS) (map[string][]byte, error) {
+// load loads a repository made of a site folder and some Go code.
+func load(site, repo fstest.MapFS) (*Sources, error) {
 	for name, f := range site {
 		repo["site/"+name] = f
 	}
-	sources, err := Load(repo)
+	return Load(repo)
+}
+
+// render checks and renders such a repository.
+func render(site fstest.MapFS, assets Assets, repo fstest.MapFS) (map[string][]byte, error) {
+	sources, err := load(site, repo)
 	if err != nil {
 		return nil, err
 	}
