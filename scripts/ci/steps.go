@@ -203,7 +203,7 @@ func (s *session) compatTests() error { return s.goTest(nil, "-count=1", compat)
 func (s *session) nextGoTests() error {
 	dist := filepath.Join(s.root, ".build", "go-next")
 	run := func(args ...string) error {
-		env := []string{"GOTOOLCHAIN=" + nextGo, "GOROOT=", "DIST=" + dist, testtier.CI.Env()}
+		env := []string{"GOTOOLCHAIN=" + nextGo, "GOROOT=", "DIST=" + dist, testtier.Full.Env()}
 		return s.show(command{env: env, args: args})
 	}
 	native := run("go", "test", "-vet=off", "-run=TestScripts/golden", "./scripts/klog")

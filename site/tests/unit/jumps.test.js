@@ -8,7 +8,7 @@ import { runInThisContext } from "node:vm";
 
 import { dist } from "../support/dist.js";
 import { PROBE_RESULTS, compile, inlineProbe } from "../support/probe.js";
-import { ciTest } from "../support/tier.js";
+import { ciTest, sample } from "../support/tier.js";
 
 const content = new URL("../../content/", import.meta.url);
 
@@ -26,7 +26,7 @@ ciTest("each scenario has the same transcript and story without direct jumps", a
   t.after(() => [direct, plain].forEach((klog) => klog.stop()));
 
   assert.ok(scripts.length > 100);
-  for (const name of scripts) {
+  for (const name of sample(scripts)) {
     const script = readFileSync(new URL(name, content));
     const resultOf = async (klog) => {
       const { text, steps, story, errors } = await klog.play(script, { story: true });

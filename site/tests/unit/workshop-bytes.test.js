@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { makeFolder } from "../support/pack.js";
-import { ciTest } from "../support/tier.js";
+import { ciTest, sample } from "../support/tier.js";
 import { judgesInNode, workshopPrograms } from "../support/workshop.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
@@ -32,8 +32,9 @@ ciTest("each program has the native verdict in wasm", async () => {
     return report;
   }
 
-  const programs = [...workshopPrograms(klog), ...UNUSUAL];
-  assert.ok(programs.length > 70);
+  const ofLevels = workshopPrograms(klog);
+  assert.ok(ofLevels.length > 70);
+  const programs = [...sample(ofLevels), ...UNUSUAL];
   for (const [index, { level, name, source }] of programs.entries()) {
     const lang = index % 2 ? "th" : "en";
     const native = spawnSync(klog, ["workshop", level, "-", "--lang", lang, "--format", "json"],

@@ -19,7 +19,11 @@ import (
 
 // The default run is the same every time. Others: -rapid.seed=0 (random) -rapid.checks=100000.
 func TestMain(m *testing.M) {
-	for name, value := range map[string]string{"seed": "1", "checks": "500", "nofailfile": "true"} {
+	flags := map[string]string{"seed": "1", "checks": "100", "nofailfile": "true"}
+	if testtier.Includes(testtier.Full) {
+		flags["checks"] = "500"
+	}
+	for name, value := range flags {
 		if err := flag.Set("rapid."+name, value); err != nil {
 			panic(err)
 		}
