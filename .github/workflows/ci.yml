@@ -1,3 +1,4 @@
+# The checks of .ci/run, in parallel jobs.
 name: CI
 
 on:
@@ -14,8 +15,23 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: fast tier
+            command: make test
+          - name: lint
+            command: make lint
+          - name: Go
+            command: go run ./scripts/ci -rest -only go,compat
+          - name: race detector
+            command: go run ./scripts/ci -rest -only tools,race
+          - name: Node and Chromium
+            command: go run ./scripts/ci -rest -only tools,npm,build,node,browser
     steps:
       - uses: actions/checkout@v5
         with:
@@ -26,4 +42,4 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: "20"
-      - run: .ci/run
+      - run: ${{ matrix.command }}

@@ -4,7 +4,9 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
+	"strings"
 	"testing"
 )
 
@@ -41,6 +43,30 @@ func TestWorkflowsUseActionsThatRunOnASupportedNode(t *testing.T) {
 			} else if major < oldest {
 				t.Errorf("%s: use %s@v%d or later", filepath.Base(file), action, oldest)
 			}
+		}
+	}
+}
+
+func TestTheHostedJobsTogetherRunWhatCIDoes(t *testing.T) {
+	workflow, err := os.ReadFile("../../.github/workflows/ci.yml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var commands, checks []string
+	for line := range strings.Lines(string(workflow)) {
+		command, isJob := strings.CutPrefix(strings.TrimSpace(line), "command: ")
+		if only, isRest := strings.CutPrefix(command, "go run ./scripts/ci -rest -only "); isRest {
+			checks = append(checks, strings.Split(only, ",")...)
+		} else if isJob {
+			commands = append(commands, command)
+		}
+	}
+	if want := []string{"make test", "make lint"}; !slices.Equal(commands, want) {
+		t.Errorf("the jobs run %q, want %q", commands, want)
+	}
+	for check := range strings.SplitSeq(ciTierChecks, ",") {
+		if !slices.Contains(checks, check) {
+			t.Errorf("no job runs the CI tier's check %s", check)
 		}
 	}
 }

@@ -1,0 +1,31 @@
+name: Full tier
+
+on:
+  schedule:
+    - cron: "17 2 * * 1" # Mondays, in UTC
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: full
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    # The runner installs the browsers and Kafka clients by the names of Debian's packages.
+    container:
+      image: node:20-bookworm
+      options: --init --shm-size=2g
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+      # The container's user does not own the checkout.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: make test-all
