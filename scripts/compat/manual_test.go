@@ -17,6 +17,7 @@ type area struct{ name, exceptions string }
 var corrections = map[int][]area{
 	6: {
 		{"the workshop", "workshop-verdicts"},
+		{"the Go packages", "invalid-paths"},
 	},
 	5: {
 		{"`klog audit`", "audit-empty-file audit-reading audit-retries"},
