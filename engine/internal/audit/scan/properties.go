@@ -11,13 +11,15 @@ var (
 	likeCode = Pattern(`^[^$#]*(\w\(|[\s=][{(\[])|^\s*(\w+\[|import |require |package )|` +
 		`^\s*\w+(\b[^.]*[,:]|\s.*;)\s*(#.*|//.*)?$|` +
 		`^\s*\w+(\s*(:=|=>)|\.[A-Z]\w*\s*=|[\w.]*\.(Producer|Consumer|Net)\.)`)
+	// bareURL matches a line whose "//" starts no comment, such as listeners=PLAINTEXT://:9092.
+	bareURL  = Pattern(`^\s*\w+\s*=\s*\w+://`)
 	property = Pattern(`^((?:[^\s=:\\]|\\.)*)\s*[=:]?(.*)`)
 	escape   = Pattern(`\\(u[0-9a-fA-F]{4}|.)`)
 
 	variableName = Pattern(`^[A-Z][A-Z0-9]*(_[A-Z0-9_]*)?$`)
 	variableLine = Pattern(
 		`^\s*(?:export\s+|ENV\s+|set\s+|\$env:)?([A-Z][A-Z0-9_]*)\s*=\s*` +
-			`("[^"]*"|'[^']*'|\$[^#]*?|[^\s({\[,]*)(?:\s+#.*|\s*\\?)$`)
+			`("[^"]*"|'[^']*'|\$[^#]*?|[^\s({\[]*[^\s({\[,]|)(?:\s+#.*|\s*\\?)$`)
 )
 
 // readProperty reads one logical line in the format of java.util.Properties.
@@ -26,7 +28,7 @@ func (s *scanner) readProperty(lines []string, number int) int {
 		return 0
 	}
 	n := logicalLength(lines)
-	if n == 1 && likeCode().MatchString(lines[0]) {
+	if n == 1 && likeCode().MatchString(lines[0]) && !bareURL().MatchString(lines[0]) {
 		return 0
 	}
 	var logical strings.Builder

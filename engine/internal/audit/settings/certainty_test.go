@@ -66,3 +66,16 @@ func TestSaramasNamesBesideAnotherClientAreNoProducer(t *testing.T) {
 	checkLines(t, around, "sarama 1 false; franz-go all true",
 		"sarama.NewSyncProducer(b, sarama.NewConfig())")
 }
+
+func TestABrokersListenersAreNoClient(t *testing.T) {
+	listeners := []string{"listeners=PLAINTEXT://:9092", "listeners=A://:9092,CONTROLLER://:9093",
+		"listeners = SSL://[::1]:9092,", "listeners=PLAINTEXT://${HOST}:9092",
+		"listeners=SASL_SSL://kafka.local:9093", "advertised.listeners=PLAINTEXT://kafka:9092",
+		"KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093"}
+	checkLines(t, "@\ndefault.replication.factor=3\nmin.insync.replicas=2", "topic 3 2", listeners...)
+	checkLines(t, "@\n== b\nreplication.factor=3", "topic 3 ?", listeners...)
+	checkLines(t, "@\nbootstrap.servers=b\nacks=all\nmin.insync.replicas=2", "java all true",
+		"listeners=http://:8083")
+	checkLines(t, "node.id=1\nlisteners=PLAINTEXT://:9092\n@", "unknown ? ?; topic ? ?",
+		"producer = kafka.connect(url)")
+}

@@ -73,6 +73,8 @@ func (doc *document) classify(e scan.Entry) {
 	switch e.Key {
 	case "node.id", "broker.id", "process.roles", "log.dirs", "default.replication.factor":
 		doc.isOfBroker = true
+	case "listeners", "advertised.listeners": // Connect and Schema Registry listen for HTTP
+		doc.isOfBroker = doc.isOfBroker || !strings.HasPrefix(strings.ToLower(e.Value), "http")
 	case "bootstrap.servers", "key.serializer", "value.serializer", "key.deserializer",
 		"value.deserializer":
 		doc.isOfClient = true
