@@ -13,14 +13,17 @@ type Block struct {
 	Outer    int // the brackets or the mapping around it
 
 	// The rest is only for code.
-	Head         string // what opens it, such as "kafka.Writer{" or "new KafkaProducer("
-	LastArgument string // the last name directly within it
-	IsVariable   bool
-	Name         string // of a variable
-	Owner        int    // the variable or the expression that it is part of
-	Uses         []int  // the variables that it names
-	IncludedAt   int    // the fragment of the last of Includes
-	Includes     []int  // the variables that are copied into it, and 0 for a source that is not shown
+	Head           string // what opens it, such as "kafka.Writer{" or "new KafkaProducer("
+	LastArgument   string // the last name directly within it
+	SecondArgument int    // its block or variable
+	IsVariable     bool
+	IsMerge        bool   // it makes one object of its operands or arguments
+	IsScope        bool   // it is the body of Kotlin's apply or the like, and adds to its owner
+	Name           string // of a variable
+	Value          int    // the block that a variable starts as
+	Owner          int    // the variable or the expression that it is part of
+	Uses           []int  // the variables that it names
+	Includes       []Include
 }
 
 func (s *scanner) newBlock(b Block, line int) int {
@@ -31,27 +34,23 @@ func (s *scanner) newBlock(b Block, line int) int {
 
 var (
 	setter = Pattern(`(?i)(^|\.)(put|set|add|with|update|load|insert|append|push)\w*$`)
-	copier = Pattern(
-		`(?i)(^|\.)(putAll|update|load|bind|(deep_)?merge|assign|build\w+Properties)$`)
-	mapLiteral = Pattern(`^(\{|\w*[mM]apOf\()$`)
-	logger     = Pattern(`(?i)(^|\.)_?(log|logger|logging|slog|console)\.|print(f|ln)?$|errorf$`)
-	branch     = Pattern(`^[\s}]*(if|else|elif|elsif|unless|switch|case|default|when|match)\b|` +
+	logger = Pattern(`(?i)(^|\.)_?(log|logger|logging|slog|console)\.|print(f|ln)?$|errorf$`)
+	branch = Pattern(`^[\s}]*(if|else|elif|elsif|unless|switch|case|default|when|match)\b|` +
 		`\?\.(let|also) ?\{`)
-
-	// scopeFunction matches those of Kotlin and Groovy, in whose body put(…) needs no receiver.
-	scopeFunction = Pattern(`(^|\.)(apply|run|with|tap|buildMap)$`)
 )
 
 // frame is an open bracket.
 type frame struct {
 	block       int
-	isBody      bool     // it holds statements, and not the parts of a value
-	isBranch    bool     // the body of an if or the like
-	isScope     bool     // the body of a scopeFunction
-	isCondition bool     // within that of an if, where C and C++ set a value and test the result
-	isMessage   bool     // within a call that logs or prints
-	target      int      // the variable that the current statement assigns to
-	locals      []string // the variables that end with it
+	isBody      bool      // it holds statements, and not the parts of a value
+	isBranch    bool      // the body of an if or the like
+	isScope     bool      // a body in which put(…) needs no receiver
+	isCondition bool      // within that of an if, where C and C++ set a value and test the result
+	isMessage   bool      // within a call that logs or prints
+	commas      int       // that it has had so far
+	target      int       // the variable that the current statement assigns to
+	locals      []string  // the variables that end with it
+	hidden      []binding // the variables that its own names hide
 }
 
 // nesting follows brackets and variables through the tokens. It works out which object a setting
@@ -61,6 +60,8 @@ type nesting struct {
 	tokens    []token
 	frames    []frame
 	variables map[string]int
+	closers   map[int]int // for the token of each opening bracket, that of the closing one
+	merges    map[int]int // for the first token of each operand of a sum, the sum's block
 	closed    int         // the block that ended last
 	branches  map[int]int // for each line in a branch, the line on which that starts
 }
@@ -84,14 +85,15 @@ func (n *nesting) advance(i int) {
 	n.noteMerge(i)
 	switch {
 	case t.is("(", "[", "{"):
-		n.open(i)
+		if !t.is("{") || !n.openScope(i) {
+			n.open(i)
+		}
 	case t.is(")", "]", "}") && len(n.frames) > 1:
 		n.close()
+	case t.is(","):
+		top.commas++
 	case t.is("=", ":=") && top.isBody:
 		n.assign(i)
-	case t.is("+", "|") && n.at(i-1).is(")", "}") && n.at(i+1).isWord() &&
-		mapLiteral().MatchString(n.Blocks[n.closed].Head):
-		n.noteCopy(&n.Blocks[n.closed], n.at(i+1), n.at(i+1))
 	case t.isWord() && !top.isBody && !n.at(i+1).is("=", ":"):
 		n.use(i)
 	}
@@ -100,7 +102,7 @@ func (n *nesting) advance(i int) {
 // callee returns the index of the name before a bracket, which type arguments may follow.
 func (n *nesting) callee(bracket int) int {
 	closer := n.at(bracket - 1).text
-	if closer == "!" && copier().MatchString(n.at(bracket-2).text) { // Ruby's merge!(…)
+	if closer == "!" && mergeMethod().MatchString(n.at(bracket-2).text) { // Ruby's merge!(…)
 		return bracket - 2
 	}
 	if closer != ">" && (closer != "]" || !n.at(bracket).is("(")) {
@@ -123,7 +125,7 @@ func (n *nesting) callee(bracket int) int {
 func (n *nesting) open(i int) {
 	bracket, outer, callee := n.at(i), n.top(), n.callee(i)
 	name, before := n.at(callee), n.at(callee-1)
-	f := frame{isBranch: n.branches[name.line] == name.line}
+	f := frame{isBranch: n.startsBranch(name)}
 	if bracket.is("{") && name.is(")") && before.is("(") && n.at(i-4).is("new") {
 		n.frames = append(n.frames, frame{block: n.closed}) // C#'s new X() { … }
 		return
@@ -131,6 +133,8 @@ func (n *nesting) open(i int) {
 	if bracket.is("{") {
 		isTyped := name.isWord() && (!bracket.hasSpace || before.is("new", "&", "=", ":="))
 		f.isBody = !isTyped && !name.is("", "=", ":=", ":", ",", "(", "[", "}", "?", "return")
+		declares := n.at(i+1).is("val", "var") && n.at(i+2).isWord() // as in Scala's def f = { … }
+		f.isBody = declares || f.isBody && n.merges[i] == 0
 	}
 	b := Block{Outer: outer.block, Head: bracket.text}
 	isDeclaration := !name.startsLine &&
@@ -146,34 +150,39 @@ func (n *nesting) open(i int) {
 	if !f.isBody || before.is(".") { // such as Kotlin's .apply { … }
 		b.Owner = n.ownerOf(callee, i)
 	}
-	f.isScope = bracket.is("{") && scopeFunction().MatchString(name.text)
-	if f.isScope && b.Owner == 0 {
-		b.Owner = n.variables[withoutLastName(name.text)]
-	}
-	if !f.isBody && name.isWord() && copier().MatchString(name.text) {
-		n.noteCopy(&b, name, n.at(i+1))
-	}
 	f.isCondition = !f.isBody && (name.is("if") || outer.isCondition)
 	f.isMessage = !f.isBody && (outer.isMessage || name.isWord() && logger().MatchString(name.text))
-	f.block = n.newBlock(b, bracket.line)
+	f.block = n.newPart(b, bracket.line)
+	n.noteArgument(f.block)
+	if bracket.is("(") && name.isWord() && !isDeclaration {
+		n.noteCall(f.block, callee, i)
+	}
 	n.frames = append(n.frames, f)
 }
 
-// noteCopy records a call that copies settings into an object.
-func (n *nesting) noteCopy(call *Block, name, argument token) {
-	source := n.variables[argument.text]
-	if strings.HasSuffix(name.text, "Bind") && source != 0 { // .NET fills in the argument
-		call, source = &n.Blocks[source], 0
+// newPart adds the block of an expression, which may be the value of a new variable.
+func (n *nesting) newPart(b Block, line int) int {
+	id := n.newBlock(b, line)
+	if owner := &n.Blocks[b.Owner]; b.Owner != 0 && b.Owner == n.top().target && owner.Value == 0 {
+		owner.Value = id
 	}
-	if !argument.is("{", "Map.of", "mapOf") {
-		call.Includes, call.IncludedAt = append(call.Includes, source), name.fragment
+	return id
+}
+
+func (n *nesting) addUse(block, variable int) {
+	if block != 0 && block != variable {
+		n.Blocks[block].Uses = append(n.Blocks[block].Uses, variable)
 	}
 }
+
+func (n *nesting) startsBranch(t token) bool { return n.branches[t.line] == t.line }
 
 func (n *nesting) ownerOf(callee, bracket int) int {
 	name, outer := n.at(callee), n.top()
 	isSetter := name.isWord() && setter().MatchString(name.text)
-	switch {
+	switch merge := max(n.merges[callee], n.merges[bracket]); {
+	case merge != 0:
+		return merge
 	case n.at(callee - 1).is("."):
 		return n.closed
 	case !outer.isBody && n.Blocks[outer.block].Head != "if(":
@@ -212,6 +221,9 @@ func (n *nesting) close() {
 	f := *n.top()
 	n.frames = n.frames[:len(n.frames)-1]
 	n.closed = f.block
+	for _, b := range f.hidden {
+		n.variables[b.name] = b.variable
+	}
 	if f.isBranch && len(n.frames) < MaxDepth {
 		n.top().locals = append(n.top().locals, f.locals...)
 		return
@@ -231,34 +243,50 @@ func (n *nesting) assign(operator int) {
 	if !name.isWord() {
 		return
 	}
-	if n.at(operator+3).is(name.text) || withoutLastName(n.at(operator+1).text) == name.text {
+	if n.extends(name.text, operator+1) {
 		top.target = n.variable(name.text)
 		return
 	}
 	top.target = n.newBlock(Block{Outer: top.block, IsVariable: true, Name: name.text}, name.line)
 	n.variables[name.text] = top.target
-	if source := n.variables[strings.TrimSuffix(n.at(operator+1).text, ".copy")]; source != 0 {
-		n.Blocks[top.target].Uses = []int{source}
+	if value := n.sumAt(operator + 1); len(value) == 1 && n.variableOf(value[0]) != 0 {
+		source := n.variableOf(value[0])
+		n.Blocks[top.target].Uses, n.Blocks[top.target].Value = []int{source}, n.Blocks[source].Value
 	}
 	if n.at(operator).is(":=") || !name.startsLine {
 		top.locals = append(top.locals, name.text)
 	}
 }
 
-func (n *nesting) use(i int) {
-	b, variable := &n.Blocks[n.top().block], n.variables[n.at(i).text]
-	b.LastArgument = n.at(i).text
-	isWholeItem := n.at(i-1).is("(", "[", "{", ",", "&", "*", "**", "...") &&
-		n.at(i+1).is(")", "]", "}", ",", "...")
-	if variable != 0 && isWholeItem {
-		b.Uses = append(b.Uses, variable)
+// extends reports whether the value at a token is built from a variable.
+func (n *nesting) extends(name string, value int) bool {
+	if n.at(value+2).is(name) || withoutLastName(n.at(value).text) == name {
+		return true
 	}
-	isSpread := n.at(i-1).is("...", "**") && n.at(i-2).is("(", "{", ",")
-	if isSpread || n.at(i+1).is("...") {
-		if !isWholeItem { // such as **config["kafka"]
-			variable = 0
+	for i := n.endOfValue(value, true) - 1; i >= value && n.variables[name] != 0; i-- {
+		if n.at(i).is(name) && !n.at(i+1).is("=", ":") {
+			return true
 		}
-		b.Includes, b.IncludedAt = append(b.Includes, variable), n.at(i).fragment
+	}
+	return false
+}
+
+func (n *nesting) use(i int) {
+	block := n.top().block
+	n.Blocks[block].LastArgument = n.at(i).text
+	if !n.at(i-1).is("(", "[", "{", ",", "&", "*", "**", "...") {
+		return
+	}
+	o := n.operandAt(i)
+	if variable := n.variableOf(o); variable != 0 && n.at(o.end).is(")", "]", "}", ",", "...") {
+		n.addUse(block, variable)
+		n.noteArgument(variable)
+	}
+}
+
+func (n *nesting) noteArgument(argument int) {
+	if call := &n.Blocks[n.top().block]; n.top().commas == 1 && call.SecondArgument == 0 {
+		call.SecondArgument = argument
 	}
 }
 

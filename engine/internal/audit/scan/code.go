@@ -87,8 +87,8 @@ func (s *scanner) readCode(text string, first int) {
 	s.Code = append(s.Code, Fragment{Position: Position{s.file, first}, Document: s.document,
 		Text: text})
 	n := nesting{scanner: s, tokens: tokens, variables: map[string]int{},
-		branches: findBranches(text, first),
-		frames:   []frame{{block: s.newBlock(Block{}, 0), isBody: true}}}
+		closers: findClosers(tokens), merges: map[int]int{}, branches: findBranches(text, first),
+		frames: []frame{{block: s.newBlock(Block{}, 0), isBody: true}}}
 	n.addFragments(strings.Split(text, "\n"), first)
 	for i, t := range tokens {
 		n.advance(i)
@@ -176,7 +176,8 @@ func (n *nesting) readNewTopic(i int) {
 
 // addWithValue returns the index of the token after the value.
 func (n *nesting) addWithValue(e Entry, name, value int) int {
-	end := n.endOfValue(value)
+	isStatement := n.top().isBody || n.at(value-2).is("]") && n.at(value-1).is("=")
+	end := n.endOfValue(value, isStatement)
 	for i := value; i < end; i++ {
 		if n.at(i).isWord() && n.at(i-1).isWord() && i > value {
 			e.Value += " "
@@ -200,12 +201,12 @@ func (n *nesting) addOfCode(e Entry, first, last int) {
 	n.Entries = append(n.Entries, e)
 }
 
-func (n *nesting) endOfValue(start int) int {
+func (n *nesting) endOfValue(start int, isStatement bool) int {
 	depth := 0
 	for i := start; ; i++ {
 		t := n.at(i)
 		endsLine := i > start && t.startsLine && !t.is("+", "-", "*", "/", ".", "?", "|", "&")
-		if t.is("if") && !n.top().isBody { // Python's conditional expression
+		if t.is("if") && !isStatement { // Python's conditional expression
 			endsLine = false
 		}
 		switch {

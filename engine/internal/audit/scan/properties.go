@@ -10,7 +10,7 @@ var (
 	// likeCode matches a call, a literal object, or a line that is plainly part of a statement.
 	likeCode = Pattern(`^[^$#]*(\w\(|[\s=][{(\[])|^\s*(\w+\[|import |require |package )|` +
 		`^\s*\w+(\b[^.]*[,:]|\s.*;)\s*(#.*|//.*)?$|` +
-		`^\s*\w+(\s*(:=|=>)|\.[A-Z]\w*\s*=|[\w.]*\.(Producer|Consumer|Net)\.)`)
+		`^\s*\w+(\s*(:=|=>|=\s*[\w.]+ \| )|\.[A-Z]\w*\s*=|[\w.]*\.(Producer|Consumer|Net)\.)`)
 	// bareURL matches a line whose "//" starts no comment, such as listeners=PLAINTEXT://:9092.
 	bareURL  = Pattern(`^\s*\w+\s*=\s*\w+://`)
 	property = Pattern(`^((?:[^\s=:\\]|\\.)*)\s*[=:]?(.*)`)

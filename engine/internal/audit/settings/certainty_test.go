@@ -43,6 +43,49 @@ func TestANestedBlockIsNoSecondClient(t *testing.T) {
 	}
 }
 
+func TestTheBodyOfAScopeFunctionAddsToItsReceiver(t *testing.T) {
+	const consumer = importJava + "fun f() {\n  @\n  KafkaConsumer<K, V>(p)\n}"
+	const reset, records = `"auto.offset.reset"`, "[MAX_POLL_RECORDS_CONFIG] = 9"
+	for start, name := range map[string]string{"also {": "it", "also { q ->": "q", "apply {": "this",
+		"let {": "it", "tap { q =>": "q"} {
+		start = "val p = Properties()." + start + "\n    "
+		set := name + "[" + reset + `] = "earliest"`
+		checkLines(t, consumer, "java earliest after",
+			start+set+"\n    if (a) {\n      "+name+records+"\n    }\n  }",
+			start+"a?.let { use(it) }\n    "+set+"\n  }",
+			start+name+".put("+reset+`, "earliest")`+"\n  }")
+		checkLines(t, consumer, "java ? after", start+"if (a) {\n      "+set+"\n    }\n  }",
+			start+set+"\n    "+name+".putAll(more)\n  }")
+	}
+	checkLines(t, strings.Replace(consumer, "@", "val p = Properties()\n  @", 1),
+		"java earliest after", "with(p) { put("+reset+`, "earliest") }`,
+		"p.let { it["+reset+`] = "earliest" }`)
+	checkLines(t, importJava+"KafkaConsumer(mapOf("+reset+` to "earliest")).@`,
+		"java earliest after", "also { it.assign(partitions) }")
+}
+
+func TestAnIfAfterAnAssignmentIsNoPartOfItsValue(t *testing.T) {
+	const around = "import confluent_kafka\ndef f():\n  c = {}\n  c['acks'] = @\n  Producer(c)"
+	checkLines(t, around, "librdkafka all false", "'all'\n  if a:\n    g()")
+	checkLines(t, around, "librdkafka ? false", "'all' if a else 0")
+}
+
+func TestLibrdkafkasTopicConfigTakesFewSettings(t *testing.T) {
+	const node = "const Kafka = require('node-rdkafka');\n@"
+	const both = "{ 'acks': -1, 'enable.idempotence': true }"
+	checkLines(t, node, "librdkafka all ?", "new Kafka.Producer({ 'client.id': a }, "+both+");",
+		"const t = "+both+";\nnew Kafka.Producer({ 'client.id': a }, t);",
+		"new Kafka.HighLevelProducer({}, "+both+");",
+		"Kafka.Producer.createWriteStream({}, "+both+", {});")
+	checkLines(t, node, "librdkafka all true", "new Kafka.Producer("+both+");",
+		"new Kafka.Producer({ 'enable.idempotence': true }, { 'acks': -1 });")
+	checkLines(t, "@", "librdkafka all ?",
+		`rd_kafka_topic_conf_set(t, "acks", "all");`+"\n"+
+			`rd_kafka_topic_conf_set(t, "enable.idempotence", "true");`,
+		"$t = new RdKafka\\TopicConf();\n$t->set('acks', 'all');\n"+
+			"$t->set('enable.idempotence', 'true');")
+}
+
 func TestOnlyARiskyValueCountsUnderAnApplicationsPrefix(t *testing.T) {
 	checkLines(t, "@", "unknown 0 ?", "kafka.producer.acks=0", "shop.kafka.acks=0",
 		"shop:\n  kafka:\n    required-acks: 0", "KAFKA_PRODUCER_ACKS=0")

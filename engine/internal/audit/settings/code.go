@@ -12,9 +12,10 @@ import (
 type codeReader struct {
 	*reading
 	*objects
-	isClaimed   map[scan.Entry]bool
-	constructed map[draftKey][]*draft // by document, and all of them under ""
-	sides       map[draftKey]bool     // whether a document uses a side
+	isClaimed     map[scan.Entry]bool
+	isTopicConfig map[int]bool          // of librdkafka, by block
+	constructed   map[draftKey][]*draft // by document, and all of them under ""
+	sides         map[draftKey]bool     // whether a document uses a side
 
 	readsWithoutGroup bool // so kafka-go never commits
 }
@@ -24,7 +25,7 @@ var topicCreation = scan.Pattern(`(?i)\.create_?topics?(async)?$`)
 func (r *reading) readCode(entries []scan.Entry) {
 	cr := codeReader{reading: r, objects: newObjects(r.text.Blocks, entries),
 		isClaimed: map[scan.Entry]bool{}, constructed: map[draftKey][]*draft{},
-		sides: map[draftKey]bool{}}
+		sides: map[draftKey]bool{}, isTopicConfig: map[int]bool{}}
 	for _, code := range r.text.Code {
 		for _, lib := range r.document(code.Document).libraries {
 			for _, side := range clientSides {
@@ -36,6 +37,7 @@ func (r *reading) readCode(entries []scan.Entry) {
 		return slices.ContainsFunc(entries, func(e scan.Entry) bool { return lastName(e.Key) == field })
 	}
 	cr.readsWithoutGroup = has("Partition") && has("NewReader") && !has("GroupID")
+	cr.findTopicConfigs()
 	for _, c := range cr.findConstructors() {
 		cr.readConstructor(c)
 	}
@@ -122,13 +124,13 @@ func (r codeReader) readConstructor(call constructor) {
 	if d.isDotNet { // it is filled in afterwards
 		start = r.holderOf(call.block)
 	}
-	entries, hiddenAt := r.contents(start, isOwn)
-	d.isPartial = hiddenAt >= 0 && lib != kafkaGo || r.hidesSettings(call, entries)
-	d.includedAt = hiddenAt
+	found := r.contentsOf(start, isOwn)
+	d.isPartial = found.isPartial && lib != kafkaGo || r.hidesSettings(call, found.entries)
+	d.hidesSeveral, d.isOverridden = found.hidesSeveral, found.isOverridden
 	if lib.style == byCalls {
-		entries, _ = r.contents(r.holderOf(call.block), isOwn)
+		found = r.contentsOf(r.holderOf(call.block), isOwn)
 	}
-	for _, e := range entries {
+	for _, e := range found.entries {
 		r.readArgument(call, d, e)
 	}
 }
@@ -147,6 +149,7 @@ func (r codeReader) readArgument(call constructor, d *draft, e scan.Entry) {
 	if side != d.side {
 		return
 	}
+	d.isPartial = d.isPartial || lib.style.hasOwnObject() && r.isInScopeOfLoaded(e)
 	if object := r.objectOf(e.Block); r.blocks[object].IsVariable && object != r.holderOf(call.block) {
 		d.isPartial = d.isPartial || lib.style.hasOwnObject() && r.isOfLoaded(e)
 		isTooLate := lib.style != byCalls && e.Line > d.at.Line && r.blocks[object].Line < d.at.Line
@@ -199,6 +202,9 @@ func (r codeReader) candidateOf(lib *library, e scan.Entry) (candidate, scan.Sid
 			return c, ""
 		}
 		side := r.clientSetting(lib, &c)
+		if lib == librdkafka && r.isMisplacedInTopicConfig(c) {
+			return c, ""
+		}
 		return c, side
 	case e.Form == scan.Literal:
 		c.name = canonical(bySquashed[squash(e.Key)])
@@ -242,10 +248,12 @@ func (r codeReader) addToObject(lib *library, side scan.Side, c candidate) {
 	object := r.objectOf(c.Block)
 	d := r.draft(lib, side, scope{c.Document, object}.String(), c.Entry)
 	if len(d.candidates) == 0 {
-		_, d.includedAt = r.contents(object, func(int) bool { return true })
+		found := r.looseContentsOf(object)
+		d.isOverridden = found.isOverridden
 		isOfListener := strings.HasPrefix(r.blocks[r.blocks[object].Owner].Head, "KafkaListener") ||
 			strings.HasPrefix(r.blocks[object].Head, "KafkaListener")
-		d.isPartial = d.includedAt >= 0 || isOfListener || r.isOfLoaded(c.Entry)
+		d.isPartial = found.isPartial || isOfListener || r.isOfLoaded(c.Entry) ||
+			r.isInScopeOfLoaded(c.Entry)
 	}
 	r.take(d, c)
 }

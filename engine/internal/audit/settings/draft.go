@@ -21,9 +21,10 @@ type draft struct {
 	first        scan.Entry
 	candidates   []candidate
 
-	isConstructed bool // it is a constructor's call, and not only some settings
-	isPartial     bool // it also gets settings from elsewhere
-	includedAt    int  // the fragment at which it last does so
+	isConstructed bool         // it is a constructor's call, and not only some settings
+	isPartial     bool         // it also gets settings from elsewhere
+	hidesSeveral  bool         // it gets them from more than one place
+	isOverridden  map[int]bool // by first fragment, the entries that they may override
 	isInVariables bool
 	isDotNet      bool // it is an object of Confluent.Kafka
 	isDropped     bool
@@ -142,7 +143,7 @@ func (r *reading) buildClients() {
 // doubtOverridden makes a careful value unknown if settings that are not shown come after it.
 func (d *draft) doubtOverridden() {
 	for i, c := range d.candidates {
-		if d.isPartial && c.LastFragment < d.includedAt && isCareful(c.name, c.Value) {
+		if d.isPartial && d.isOverridden[c.FirstFragment] && isCareful(c.name, c.Value) {
 			d.candidates[i].mayBeOverridden = true
 		}
 	}
@@ -178,6 +179,9 @@ func (r *reading) sourcesOf(side scan.Side) sources {
 
 func (s sources) find(d *draft) *draft {
 	for _, source := range slices.Concat(s[d.document], s[0]) {
+		if d.hidesSeveral && source.first.Form.IsCode() {
+			continue // a map can stand for one place, but the other may override it
+		}
 		isPlain := source.library == java || source.library == spring || source.library == d.library
 		if d.isPartial && isPlain && d.library.constructors != nil && source.library.isKinOf(d.library) {
 			return source

@@ -67,7 +67,7 @@ var onlyTopics = scan.Pattern(`^\{topics?(:(\[[^\]]*\]|[^,]*))?,?\}$`)
 // findHiddenKafkaJSOptions covers calls such as send({ topic, ...options }).
 func (r codeReader) findHiddenKafkaJSOptions() {
 	for id, b := range r.blocks {
-		if !slices.ContainsFunc(b.Includes, r.isLoaded) ||
+		if !slices.ContainsFunc(b.Includes, r.isHidden) ||
 			!slices.Contains(r.document(b.Document).libraries, kafkaJS) {
 			continue
 		}
