@@ -30,6 +30,7 @@ const (
 	inspectorProgram = "./wasm/inspector"
 	iconFiles        = "site/icons/*.png"
 	goldenFiles      = "engine/demo/golden/*.txt"
+	goldenDir        = "golden/"
 	moduleTypes      = "klog.d.mts" // TypeScript finds it beside klog.mjs
 	favicon          = "favicon.svg"
 )
@@ -227,7 +228,7 @@ func Check(root string, stdout io.Writer) error {
 
 // copies adds the golden files, the icons and the module's types as they are.
 func (b *builder) copies() error {
-	return errors.Join(b.copy("site/embed/"+moduleTypes, ""), b.copy(goldenFiles, "golden/"),
+	return errors.Join(b.copy("site/embed/"+moduleTypes, ""), b.copy(goldenFiles, goldenDir),
 		b.copy(iconFiles, ""))
 }
 

@@ -23,7 +23,7 @@ import (
 func checkDownloads(t *testing.T, site map[string][]byte) {
 	inZip := checkZip(t, site)
 	for _, name := range []string{"index.html", "en/index.html", licences.FileName, readFirst,
-		"docs/index.html", downloadsDir + sourceName} {
+		"docs/index.html", downloadsDir + sourceName, goldenDir + "recovery.txt"} {
 		if len(inZip[zipFolder+name]) == 0 {
 			t.Errorf("%s is not in the zip", name)
 		}

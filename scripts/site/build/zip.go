@@ -1,6 +1,8 @@
 package build
 
 import (
+	"strings"
+
 	"kaenlog/scripts/site/archive"
 	"kaenlog/scripts/site/licences"
 	"kaenlog/scripts/site/output"
@@ -38,6 +40,11 @@ func (b *builder) zip() (download, error) {
 		b.assets.Manual.CSS, b.assets.Manual.JS, b.assets.Manual.Search, downloadsDir + sourceName}
 	for _, name := range append(shared, b.pageFiles...) {
 		files[name] = b.out[name]
+	}
+	for name, data := range b.out {
+		if strings.HasPrefix(name, goldenDir) { // the manual tells the reader to compare with them
+			files[name] = data
+		}
 	}
 	for _, name := range b.assets.Search {
 		files[name] = b.out[name]
