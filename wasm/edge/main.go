@@ -1,8 +1,8 @@
 //go:build js
 
 // Command edge is the engine behind HTTP on Cloudflare Workers: GOOS=js, one instance a request, on
-// the glue of github.com/syumai/workers, and on entry.js beside this file, which knows that glue's
-// pitfalls.
+// the glue of github.com/syumai/workers. The worker's entry, site/edge/entry.js, starts it and
+// avoids that glue's pitfalls.
 //
 // The entry gives it, in the context that the glue hands over:
 //

@@ -224,7 +224,7 @@ var specs = []spec{
 	},
 	{
 		name: "thaw", args: memberArg,
-		summary: message{"let a frozen member continue with what it believed",
+		summary: message{"resume a frozen member, which does not know that it was stopped",
 			"ให้ member ที่ค้างอยู่ทำงานต่อ โดยยังเข้าใจว่าทุกอย่างเหมือนเดิม"},
 		samples: []string{"thaw {consumer}"},
 	},
