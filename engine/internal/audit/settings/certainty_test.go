@@ -43,6 +43,49 @@ func TestANestedBlockIsNoSecondClient(t *testing.T) {
 	}
 }
 
+func TestTheBodyOfAScopeFunctionAddsToItsReceiver(t *testing.T) {
+	const consumer = importJava + "fun f() {\n  @\n  KafkaConsumer<K, V>(p)\n}"
+	const reset, records = `"auto.offset.reset"`, "[MAX_POLL_RECORDS_CONFIG] = 9"
+	for start, name := range map[string]string{"also {": "it", "also { q ->": "q", "apply {": "this",
+		"let {": "it", "tap { q =>": "q"} {
+		start = "val p = Properties()." + start + "\n    "
+		set := name + "[" + reset + `] = "earliest"`
+		checkLines(t, consumer, "java earliest after",
+			start+set+"\n    if (a) {\n      "+name+records+"\n    }\n  }",
+			start+"a?.let { use(it) }\n    "+set+"\n  }",
+			start+name+".put("+reset+`, "earliest")`+"\n  }")
+		checkLines(t, consumer, "java ? after", start+"if (a) {\n      "+set+"\n    }\n  }",
+			start+set+"\n    "+name+".putAll(more)\n  }")
+	}
+	checkLines(t, strings.Replace(consumer, "@", "val p = Properties()\n  @", 1),
+		"java earliest after", "with(p) { put("+reset+`, "earliest") }`,
+		"p.let { it["+reset+`] = "earliest" }`)
+	checkLines(t, importJava+"KafkaConsumer(mapOf("+reset+` to "earliest")).@`,
+		"java earliest after", "also { it.assign(partitions) }")
+}
+
+func TestAnIfAfterAnAssignmentIsNoPartOfItsValue(t *testing.T) {
+	const around = "import confluent_kafka\ndef f():\n  c = {}\n  c['acks'] = @\n  Producer(c)"
+	checkLines(t, around, "librdkafka all false", "'all'\n  if a:\n    g()")
+	checkLines(t, around, "librdkafka ? false", "'all' if a else 0")
+}
+
+func TestLibrdkafkasTopicConfigTakesFewSettings(t *testing.T) {
+	const node = "const Kafka = require('node-rdkafka');\n@"
+	const both = "{ 'acks': -1, 'enable.idempotence': true }"
+	checkLines(t, node, "librdkafka all ?", "new Kafka.Producer({ 'client.id': a }, "+both+");",
+		"const t = "+both+";\nnew Kafka.Producer({ 'client.id': a }, t);",
+		"new Kafka.HighLevelProducer({}, "+both+");",
+		"Kafka.Producer.createWriteStream({}, "+both+", {});")
+	checkLines(t, node, "librdkafka all true", "new Kafka.Producer("+both+");",
+		"new Kafka.Producer({ 'enable.idempotence': true }, { 'acks': -1 });")
+	checkLines(t, "@", "librdkafka all ?",
+		`rd_kafka_topic_conf_set(t, "acks", "all");`+"\n"+
+			`rd_kafka_topic_conf_set(t, "enable.idempotence", "true");`,
+		"$t = new RdKafka\\TopicConf();\n$t->set('acks', 'all');\n"+
+			"$t->set('enable.idempotence', 'true');")
+}
+
 func TestOnlyARiskyValueCountsUnderAnApplicationsPrefix(t *testing.T) {
 	checkLines(t, "@", "unknown 0 ?", "kafka.producer.acks=0", "shop.kafka.acks=0",
 		"shop:\n  kafka:\n    required-acks: 0", "KAFKA_PRODUCER_ACKS=0")
@@ -65,4 +108,17 @@ func TestSaramasNamesBesideAnotherClientAreNoProducer(t *testing.T) {
 		"c.Producer.Return.Successes = true")
 	checkLines(t, around, "sarama 1 false; franz-go all true",
 		"sarama.NewSyncProducer(b, sarama.NewConfig())")
+}
+
+func TestABrokersListenersAreNoClient(t *testing.T) {
+	listeners := []string{"listeners=PLAINTEXT://:9092", "listeners=A://:9092,CONTROLLER://:9093",
+		"listeners = SSL://[::1]:9092,", "listeners=PLAINTEXT://${HOST}:9092",
+		"listeners=SASL_SSL://kafka.local:9093", "advertised.listeners=PLAINTEXT://kafka:9092",
+		"KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093"}
+	checkLines(t, "@\ndefault.replication.factor=3\nmin.insync.replicas=2", "topic 3 2", listeners...)
+	checkLines(t, "@\n== b\nreplication.factor=3", "topic 3 ?", listeners...)
+	checkLines(t, "@\nbootstrap.servers=b\nacks=all\nmin.insync.replicas=2", "java all true",
+		"listeners=http://:8083")
+	checkLines(t, "node.id=1\nlisteners=PLAINTEXT://:9092\n@", "unknown ? ?; topic ? ?",
+		"producer = kafka.connect(url)")
 }
