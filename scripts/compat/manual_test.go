@@ -17,6 +17,7 @@ type area struct{ name, exceptions string }
 var corrections = map[int][]area{
 	6: {
 		{"the workshop", "workshop-verdicts"},
+		{"`klog audit`", "audit-extra-clients audit-merges audit-topic-config"},
 		{"the Go packages", "invalid-paths"},
 	},
 	5: {
