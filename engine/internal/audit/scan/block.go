@@ -46,6 +46,7 @@ type frame struct {
 	isBranch    bool      // the body of an if or the like
 	isScope     bool      // a body in which put(…) needs no receiver
 	isCondition bool      // within that of an if, where C and C++ set a value and test the result
+	isOptional  bool      // within a conditional operand of a merge
 	isMessage   bool      // within a call that logs or prints
 	commas      int       // that it has had so far
 	target      int       // the variable that the current statement assigns to
@@ -60,10 +61,11 @@ type nesting struct {
 	tokens    []token
 	frames    []frame
 	variables map[string]int
-	closers   map[int]int // for the token of each opening bracket, that of the closing one
-	merges    map[int]int // for the first token of each operand of a sum, the sum's block
-	closed    int         // the block that ended last
-	branches  map[int]int // for each line in a branch, the line on which that starts
+	closers   map[int]int  // for the token of each opening bracket, that of the closing one
+	merges    map[int]int  // for the first token of each operand of a sum, the sum's block
+	optional  map[int]bool // the opening brackets in the conditional operands of merges
+	closed    int          // the block that ended last
+	branches  map[int]int  // for each line in a branch, the line on which that starts
 }
 
 // at returns an empty token beyond either end.
@@ -151,6 +153,7 @@ func (n *nesting) open(i int) {
 		b.Owner = n.ownerOf(callee, i)
 	}
 	f.isCondition = !f.isBody && (name.is("if") || outer.isCondition)
+	f.isOptional = outer.isOptional || n.optional[i]
 	f.isMessage = !f.isBody && (outer.isMessage || name.isWord() && logger().MatchString(name.text))
 	f.block = n.newPart(b, bracket.line)
 	n.noteArgument(f.block)

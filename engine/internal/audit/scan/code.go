@@ -87,8 +87,9 @@ func (s *scanner) readCode(text string, first int) {
 	s.Code = append(s.Code, Fragment{Position: Position{s.file, first}, Document: s.document,
 		Text: text})
 	n := nesting{scanner: s, tokens: tokens, variables: map[string]int{},
-		closers: findClosers(tokens), merges: map[int]int{}, branches: findBranches(text, first),
-		frames: []frame{{block: s.newBlock(Block{}, 0), isBody: true}}}
+		closers: findClosers(tokens), merges: map[int]int{}, optional: map[int]bool{},
+		branches: findBranches(text, first),
+		frames:   []frame{{block: s.newBlock(Block{}, 0), isBody: true}}}
 	n.addFragments(strings.Split(text, "\n"), first)
 	for i, t := range tokens {
 		n.advance(i)
@@ -197,7 +198,7 @@ func (n *nesting) addOfCode(e Entry, first, last int) {
 	line := n.at(first).line
 	e.Position, e.Document = Position{n.file, line}, n.document
 	e.FirstFragment, e.LastFragment = n.at(first).fragment, n.at(last).fragment
-	e.IsConditional = n.isConditional(line, e.Block)
+	e.IsConditional = n.top().isOptional || n.isConditional(line, e.Block)
 	n.Entries = append(n.Entries, e)
 }
 

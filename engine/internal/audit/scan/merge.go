@@ -33,6 +33,9 @@ var (
 // include records that an operand is copied into a block. A literal needs no record, because its
 // own block has its entries.
 func (n *nesting) include(block int, o operand) {
+	for _, bracket := range n.optionalBrackets(o) {
+		n.optional[bracket] = true
+	}
 	if o.end > o.start && !n.isShown(o) {
 		b := &n.Blocks[block]
 		b.Includes = append(b.Includes, Include{n.variableOf(o), n.at(o.end - 1).fragment})

@@ -143,3 +143,28 @@ func (n *nesting) hasLiteralResults(bracket int) bool {
 	}
 	return true
 }
+
+// optionalBrackets returns the outermost brackets of a conditional expression that an operand
+// encloses or starts, as in (prod ? {…} : {}) or prod && {…}. Other operands have none.
+func (n *nesting) optionalBrackets(o operand) (brackets []int) {
+	start, isEnclosed := o.start, n.at(o.start).is("(") && n.closers[o.start] == o.end-1
+	if isEnclosed {
+		start++
+	}
+	isConditional := false
+	for i := start; i < start+maxValueTokens && !n.at(i).is("", ",", ";", ")", "]", "}"); i++ {
+		t := n.at(i)
+		if t.startsLine && i > start && !isEnclosed && !t.is("?", ":", "&", "else") {
+			break
+		}
+		isConditional = isConditional || t.is("?", "if") || t.is("&") && n.at(i+1).is("&")
+		if t.is("(", "[", "{") {
+			brackets = append(brackets, i)
+			i = n.closers[i]
+		}
+	}
+	if !isConditional {
+		return nil
+	}
+	return brackets
+}

@@ -139,3 +139,19 @@ func TestAMergeCountsOutsideTheFunctionThatMakesTheClient(t *testing.T) {
 	checkLines(t, function, "librdkafka ? ?; librdkafka all false", "Producer({**base(), **x})",
 		"c = base()\n  c.update(x)\n  Producer(c)")
 }
+
+func TestASettingInAConditionalOperandIsUnknown(t *testing.T) {
+	checkLines(t, importKafkaJS+"k.producer(@)", "kafkajs all ?",
+		"{ ...(prod ? { idempotent: true } : {}) }", "{ ...(test ? {} : { idempotent: true }) }",
+		"{ ...(!test && { idempotent: true }) }")
+	checkLines(t, importKafkaJS+"k.producer(@)", "kafkajs all true",
+		"{ ...(prod ? { a: 1 } : {}), idempotent: true }", "{ ...({ idempotent: true }) }")
+	checkLines(t, importKafkaJS+"k.producer(@)", "kafkajs ? ?", // prod itself might be the settings
+		"{ ...prod && { idempotent: true } }", "Object.assign({}, prod ? { idempotent: true } : {})")
+	checkLines(t, "import confluent_kafka\n@\nProducer(c)", "librdkafka all ?",
+		"c = {**({'enable.idempotence': True} if prod else {})}",
+		"c = {'a': 1} | ({'enable.idempotence': True} if prod else {})",
+		"c = {'a': 1}\nc.update({'enable.idempotence': True} if prod else {})")
+	checkLines(t, importJava+"@\nKafkaProducer<K, V>(c)", "java all ?",
+		`val c = mapOf("acks" to "all") + (if (a) mapOf("enable.idempotence" to false) else mapOf())`)
+}
