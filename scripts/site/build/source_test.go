@@ -82,24 +82,33 @@ func publicPackages(t *testing.T) []string {
 	return slices.DeleteFunc(strings.Fields(libraries), isInternal)
 }
 
-func TestTheSourceZipCompilesKlogAndThePublicPackages_CI(t *testing.T) {
+func TestTheSourceZipHasEachFileThatTheCompilerReads_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	dir := unpackedSource(t)
-	packages := append(publicPackages(t), klogProgram)
-	list := append([]string{"go", "list", "-deps"}, packages...)
+	list := slices.Concat([]string{"go", "list", "-deps", "-f",
+		"{{.ImportPath}} {{.GoFiles}} {{.SFiles}} {{.EmbedFiles}}"}, publicPackages(t))
+	requireSameFiles := func(env, list []string) {
+		inZip := strings.Split(runIn(t, dir, env, list...), "\n")
+		for want := range strings.SplitSeq(runIn(t, "../../..", env, list...), "\n") {
+			if !slices.Contains(inZip, want) {
+				t.Errorf("with %s, the zip lacks a file of %s", env, want)
+			}
+		}
+	}
+	requireSameFiles(toolchain.WasmEnv, list)
 	for _, p := range platforms {
-		runIn(t, dir, toolchain.TargetEnv(p.goos, p.goarch), list...)
+		requireSameFiles(toolchain.TargetEnv(p.goos, p.goarch), append(list, klogProgram))
 	}
-	// The code of wasm/bridge is only for GOOS=js, so the compilation below does not see it.
-	listBridge := []string{"go", "list", "-deps", "-f", "{{.GoFiles}}", "./wasm/bridge"}
-	want := runIn(t, "../../..", toolchain.WasmEnv, listBridge...)
-	if got := runIn(t, dir, toolchain.WasmEnv, listBridge...); got != want {
-		t.Error("the zip lacks a file that wasm/bridge needs with GOOS=js")
-	}
-	// With -trimpath, Go's build cache serves a folder that it has not seen before. go build -o
-	// would skip the packages that are not programs.
-	install := append([]string{"go", "install", "-trimpath"}, packages...)
-	runIn(t, dir, []string{"GOBIN=" + filepath.Join(dir, "bin")}, install...)
+}
+
+// With -trimpath, Go's build cache serves a folder that it has not seen before. That flag has its
+// own entries in the cache, which only the full tier's other checks share.
+func TestTheSourceZipCompilesKlogAndThePublicPackages(t *testing.T) {
+	testtier.Require(t, testtier.Full)
+	dir := unpackedSource(t)
+	// go build -o would skip the packages that are not programs.
+	install := append([]string{"go", "install", "-trimpath", klogProgram}, publicPackages(t)...)
+	runIn(t, dir, []string{"GOBIN=" + filepath.Join(dir, "bin"), "CGO_ENABLED=0"}, install...)
 	if got := runIn(t, dir, nil, "bin/klog", "version"); got != "klog "+cli.Version+"\n" {
 		t.Errorf("klog version printed %q", got)
 	}
