@@ -3,8 +3,6 @@ package main
 import (
 	"path/filepath"
 	"slices"
-
-	"kaenlog/scripts/site/toolchain"
 )
 
 // quickFlags compile the site builder and the fast tier's tests. They equal QUICK_FLAGS in the
@@ -15,7 +13,7 @@ const quickFlags = "-ldflags=-w '-gcflags=all=-l -dwarf=false' " +
 // quickEnv puts quickFlags in the environment, so that they also reach the tests that build klog.
 func (s *session) quickEnv() ([]string, error) {
 	userFlags, err := s.ask(program("go", "env", "GOFLAGS"))
-	return []string{"CGO_ENABLED=0", toolchain.LessGC, "GOFLAGS=" + userFlags + " " + quickFlags}, err
+	return []string{"CGO_ENABLED=0", "GOFLAGS=" + userFlags + " " + quickFlags}, err
 }
 
 // runBuilder brings the Makefile's site builder up to date, and runs it.
@@ -25,7 +23,7 @@ func (s *session) runBuilder(args ...string) error {
 		return err
 	}
 	compile := command{env: env, args: []string{"go", "build", "-o", ".build/", "./scripts/site"}}
-	if err := s.show(compile); err != nil {
+	if err := s.show(compiling(compile)); err != nil {
 		return err
 	}
 	builder := filepath.Join(s.root, ".build", "site")

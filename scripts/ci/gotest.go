@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"kaenlog/scripts/site/toolchain"
 )
 
 // ciTests matches the names of the Go tests that the fast tier leaves to the CI tier.
@@ -28,6 +30,8 @@ func (s *session) goTest(env []string, args ...string) error {
 		}
 		env = append(quick, env...)
 	}
+	// A test that measures memory counts allocations, or collects the garbage itself.
+	env = append([]string{toolchain.LessGC}, env...)
 	args = slices.Concat(flags, args)
 	fmt.Fprintf(s.out, "$ go test %s\n", strings.Join(args, " "))
 	cmd := s.cmd(command{env: env, args: append([]string{"go", "test", "-json"}, args...)})

@@ -93,12 +93,12 @@ var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", 
 // sequentialSweeps are long tests in those packages that exercise no concurrency.
 const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|" +
 	"^TestAPageSaysOfAFile|^TestMemoryDoesNotGrow|^TestOffsetForTimeFindsTheFirst|" +
-	"^TestADemoEndsAtItsLimit|^TestRequestThatNamesManyPartitions"
+	"^TestADemoEndsAtItsLimit|^TestRequestThatNamesManyPartitions|^TestTheBrokerResumesByItself"
 
 // onGoCode makes a command of args that is given all the Go code.
 func onGoCode(args ...string) command { return program(append(args, goCode...)...) }
 
-// compiling speeds up a command that mostly compiles. It is not for tests: some measure memory.
+// compiling speeds up a command that mostly compiles.
 func compiling(c command) command {
 	c.env = append([]string{toolchain.LessGC}, c.env...)
 	return c
