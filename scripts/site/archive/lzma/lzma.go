@@ -23,7 +23,7 @@ type Effort struct {
 var (
 	Fastest = Effort{depth: 1, longEnough: 4}
 	Quick   = Effort{depth: 2, longEnough: 16}
-	Best    = Effort{depth: 32, longEnough: 80}
+	Best    = Effort{depth: 32, longEnough: 128}
 )
 
 // Compress returns data, which must be shorter than 2 GiB, as a .lzma file that states its length.
