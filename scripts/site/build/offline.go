@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path"
 	"strings"
@@ -89,8 +90,11 @@ func courseBytes(o output.Files, lang string) int64 {
 
 // sayCourseSize writes into each page how large the course is in its language.
 func sayCourseSize(o output.Files) {
+	// The pages get their stamps only once they say the size, but the stamps count towards it.
+	stamped := maps.Clone(o)
+	stampPages(stamped)
 	for _, lang := range courseLanguages {
-		said := []byte(page.SayCourseSize(megabytes(courseBytes(o, lang))))
+		said := []byte(page.SayCourseSize(megabytes(courseBytes(stamped, lang))))
 		for name, data := range o {
 			if path.Ext(name) == ".html" && partOf(name) == lang {
 				o[name] = bytes.Replace(data, []byte(page.NoCourseSize), said, 1)

@@ -144,6 +144,16 @@ func TestPagesSayHowLargeTheCourseIsInTheirLanguage(t *testing.T) {
 	}
 }
 
+func TestTheSizeOfTheCourseIncludesThePagesStamps(t *testing.T) {
+	o := sampleOutput()
+	// Without the stamps, this is one byte short of rounding up.
+	o["assets/page.th.1.js"] = make([]byte, 3_749_999-courseBytes(o, "th"))
+	sayCourseSize(o)
+	if want := page.SayCourseSize("3.8"); !strings.Contains(string(o["index.html"]), want) {
+		t.Errorf("index.html says %s, want %s", o["index.html"], want)
+	}
+}
+
 // checkOffline looks at what the whole build made for it.
 func checkOffline(t *testing.T, site map[string][]byte) {
 	list := listOf(t, site[serviceWorker])
