@@ -16,7 +16,8 @@ type NewRecord struct {
 	Headers   []Header
 }
 
-// Producer is who a batch is from: what the broker tells a resend by.
+// Producer is who a batch is from: what the broker tells a resend by. The zero value is producer 0
+// at sequence 0, so a second batch from it counts as a resend. NoProducer is never deduplicated.
 type Producer struct {
 	ID           int64
 	Epoch        int16

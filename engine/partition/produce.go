@@ -25,7 +25,7 @@ const (
 type Result struct {
 	Base, Last int64 // offsets; -1 when nothing was written
 	Verdict    producer.Verdict
-	Judged     bool // the batch carried a producer id and came as far as the judgement
+	Judged     bool // the batch had a producer id and was judged; otherwise Verdict means nothing
 	Err        error
 
 	AppendTimeMs int64 // with ProduceRules.LogAppendTime, what a new batch was stamped with

@@ -6,6 +6,7 @@ import (
 )
 
 // Read returns whole batches from offset on, all below the high watermark: see segment.Log.Read.
+// batch.Batch(data) reads only the first of them, and the next starts after its Size.
 func (p *Partition) Read(offset int64, maxBytes int) ([]byte, error) {
 	return p.log.Read(offset, p.HighWatermark(), maxBytes)
 }

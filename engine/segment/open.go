@@ -21,7 +21,8 @@ import (
 // Bytes after the last whole batch are left as they are: TornBytes tells them, and the log
 // refuses appends until TruncateTail.
 //
-// A compaction that a crash interrupted is finished or discarded (C1 to C4).
+// A compaction that a crash interrupted is finished or discarded (C1 to C4). Such labels name rules
+// in the package's documentation.
 //
 // On OS files it holds the directory's lock (vfs.Lock) until Close.
 //
