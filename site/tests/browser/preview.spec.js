@@ -1,5 +1,5 @@
 // What `make serve` shows while it builds. This runs the real builder, with a go command that
-// compiles nothing until the test lets it.
+// compiles nothing until the test lets it. Below the full tier, it builds a course of three pages.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -7,14 +7,15 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
 
 import { test as base, expect } from "@playwright/test";
 
 import { demoOn, identical, sizes } from "../support/fixture.js";
 import { text } from "../support/messages.js";
+import { makeSmallCourse, repository } from "../support/small-course.js";
+import { isFull } from "../support/tier.js";
 
-const BUILDER = fileURLToPath(new URL("../../../.build/site", import.meta.url));
+const BUILDER = join(repository, ".build/site");
 const BUILD_MS = 600_000;
 
 /** A build waits for a file with the name of its last package, and fails if the test has ended. */
@@ -34,7 +35,9 @@ const test = base.extend({
     const dir = mkdtempSync(join(tmpdir(), "kaenlog-serve-"));
     const out = join(dir, "dist");
     writeFileSync(join(dir, "go"), GATED_GO, { mode: 0o755 });
-    const child = spawn(BUILDER, ["serve", "-port=0", `-out=${out}`], { timeout: BUILD_MS,
+    const cwd = isFull ? repository : join(dir, "repository");
+    if (!isFull) makeSmallCourse(cwd);
+    const child = spawn(BUILDER, ["serve", "-port=0", `-out=${out}`], { cwd, timeout: BUILD_MS,
       env: { ...process.env, PATH: `${dir}:${process.env.PATH}` },
       stdio: ["ignore", "pipe", "inherit"] });
     const exited = once(child, "exit");
