@@ -1,12 +1,11 @@
 // The guide for authors quotes real messages, lists the real presets, and has lessons that work.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 
-import { dist } from "../support/dist.js";
+import { runCommand } from "../support/command.js";
 import { EXAMPLE as INCIDENT } from "../support/incident.js";
 import { text } from "../support/messages.js";
 import { makeFolder } from "../support/pack.js";
@@ -57,8 +56,7 @@ ciTest("what our own documents quote of the demos is what the demos print", () =
     writeFileSync(join(folder, `${index}-${basename(path)}`), [...examples,
       ...sessions.map((block) => `${block}\n\n<klog-quote></klog-quote>`)].join("\n\n"));
   }
-  const { stdout, stderr } = spawnSync(process.execPath,
-    [join(dist, "embed/klog-cli.mjs"), "check", "."], { cwd: folder, encoding: "utf8" });
+  const { stdout, stderr } = runCommand(["check", "."], { cwd: folder });
   assert.equal(stderr + stdout, "checked 14 quotes: 0 errors, 0 warnings\n");
 });
 
@@ -73,8 +71,7 @@ ciTest("the lessons in the guides pass kaen-log check, pasted into Markdown and 
     for (const page of pages) writeFileSync(page, lessons.join("\n\n"));
     return pages;
   });
-  const { stdout, stderr } = spawnSync(process.execPath,
-    [join(dist, "embed/klog-cli.mjs"), "check", ...files], { encoding: "utf8" });
+  const { stdout, stderr } = runCommand(["check", ...files]);
   const report = (stdout + stderr).replace(/^.*: note: .* solves the incident\n/gm, "");
   assert.equal(report, "checked 28 playgrounds, 4 incidents: 0 errors, 0 warnings\n");
 });

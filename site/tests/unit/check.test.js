@@ -1,12 +1,11 @@
 // What kaen-log check finds with the buttons, and in each kind of file.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { dist } from "../support/dist.js";
+import { runCommand } from "../support/command.js";
 import { makeFolder } from "../support/pack.js";
 import { ciTest, sample } from "../support/tier.js";
 
@@ -14,9 +13,7 @@ import { ciTest, sample } from "../support/tier.js";
 function check(files, ...options) {
   const cwd = makeFolder();
   for (const [name, [text]] of Object.entries(files)) writeFileSync(join(cwd, name), text);
-  const run = spawnSync(process.execPath,
-    [join(dist, "embed/klog-cli.mjs"), "check", ".", "--strict", ...options],
-    { cwd, encoding: "utf8" });
+  const run = runCommand(["check", ".", "--strict", ...options], { cwd });
   const lines = run.stderr.split("\n").filter((line) => !line.endsWith("]")); // notes on Kafka
   const wrong = Object.entries(files).flatMap(([name, [, ...want]]) => {
     const got = lines.filter((line) => line.startsWith(`${name}:`));

@@ -1,12 +1,11 @@
 // The package's command, as the build has made it.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 
-import { dist } from "../support/dist.js";
+import { runCommand } from "../support/command.js";
 import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
 
@@ -23,8 +22,7 @@ function folderOf(files) {
   return folder;
 }
 
-const kaenLog = (cwd, line, input = "") => spawnSync(process.execPath,
-  [join(dist, "embed/klog-cli.mjs"), ...line.split(" ")], { cwd, input, encoding: "utf8" });
+const kaenLog = (cwd, line, input = "") => runCommand(line.split(" "), { cwd, input });
 
 test("play prints what klog play prints, with its exit statuses", () => {
   const folder = folderOf({ "a.klog": utf16(scenario("lost-ack.klog")), "b.klog": "sned tea" });

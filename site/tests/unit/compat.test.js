@@ -2,7 +2,6 @@
 // fixtures/ records what one release added, and is never edited. See scripts/compat/README.md.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
@@ -11,6 +10,7 @@ import { isDeepStrictEqual } from "node:util";
 
 import { ts } from "@custom-elements-manifest/analyzer";
 
+import { runCommand } from "../support/command.js";
 import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";
 import { manualPages, pages } from "../support/pages.js";
@@ -209,11 +209,7 @@ test("results of the JavaScript API", async () => {
  * @param {string} cwd
  * @param {string} line its arguments, separated by spaces
  */
-function runCommand(cwd, line) {
-  const command = join(dist, "embed", readJSON("embed/package.json").bin["kaen-log"]);
-  return spawnSync(process.execPath, [command, ...line.split(" ")],
-    { cwd, input: "send rice", encoding: "utf8" });
-}
+const runLine = (cwd, line) => runCommand(line.split(" "), { cwd, input: "send rice" });
 
 ciTest("kaen-log play and kaen-log check", () => {
   const cwd = makeFolder();
@@ -221,7 +217,7 @@ ciTest("kaen-log play and kaen-log check", () => {
     mkdirSync(dirname(join(cwd, name)), { recursive: true });
     writeFileSync(join(cwd, name), text);
   };
-  const run = (line) => runCommand(cwd, line);
+  const run = (line) => runLine(cwd, line);
   const playground = (attributes) => `<klog-playground ${attributes}></klog-playground>\n`;
   for (const name of ["lesson.html", "slides.html", "slider.html", "evidence.html",
     "incident.html"]) {
@@ -282,7 +278,7 @@ ciTest("kaen-log render", () => {
     "failing.klog", "syntax.klog", "empty.klog", "missing", "--help", "incident.html",
     "slider.html",
   ].map((line) => {
-    const { status, stdout } = runCommand(cwd, `render ${line}`);
+    const { status, stdout } = runLine(cwd, `render ${line}`);
     const svg = /^<svg [^>]*>/.exec(stdout)?.[0];
     const output = svg?.match(/(?<= )(xmlns|width|xml:lang)="[^"]*"/g).sort().join(" ")
       ?? "no picture";

@@ -1,7 +1,6 @@
 // What "Embed this" writes, for every playground and example of the course.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -15,8 +14,8 @@ import { currentEmbed } from "../../ui/embed-this/current.js";
 import { embedOf, outlinesOf, scriptsOf } from "../../ui/embed-this/lesson.js";
 import { readLesson, textOf } from "../../ui/source/lesson.js";
 import { sourceOf } from "../../ui/source/source.js";
+import { runCommand } from "../support/command.js";
 import { engine } from "../support/controls.js";
-import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";
 import { pages } from "../support/pages.js";
 import { examples } from "../support/scenarios.js";
@@ -114,8 +113,7 @@ ciTest("every guide, exercise and example reads back, and passes check --strict"
     const copy = await paste(name, await freePlay(script), ".md", ".mdx", ".html");
     assert.deepEqual(linesOf(copy.script), linesOf(script), name);
   }
-  const { status, stdout, stderr } = spawnSync(process.execPath,
-    [join(dist, "embed/klog-cli.mjs"), "check", "--strict", "."], { cwd: site, encoding: "utf8" });
+  const { status, stdout, stderr } = runCommand(["check", "--strict", "."], { cwd: site });
   assert.equal(status, 0, stderr.replace(/.*: note: .*\n/g, ""));
   assert.doesNotMatch(stderr, /icons has/);
   assert.match(stdout, new RegExp(`checked ${readdirSync(site).length} playgrounds`));

@@ -1,11 +1,10 @@
 // kaen-log check and kaen-log render, with an incident.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { dist } from "../support/dist.js";
+import { runCommand } from "../support/command.js";
 import { EXAMPLE } from "../support/incident.js";
 import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
@@ -38,8 +37,7 @@ expect --group cooks handled-count=25..99 # Orders are cooked.
 function run(files, ...args) {
   const cwd = makeFolder();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
-  return spawnSync(process.execPath, [join(dist, "embed/klog-cli.mjs"), ...args],
-    { cwd, encoding: "utf8" });
+  return runCommand(args, { cwd });
 }
 
 ciTest("check names the choice that solves an incident, in HTML, Markdown and MDX", () => {

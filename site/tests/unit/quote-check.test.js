@@ -1,18 +1,17 @@
 // kaen-log check on quotes, its --update, and the package's demos.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { chmodSync, lstatSync, mkdtempSync, readFileSync, readdirSync, statSync, symlinkSync,
   writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { dist, golden } from "../support/dist.js";
+import { runCommand } from "../support/command.js";
+import { golden } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
 
-const kaenLog = (cwd, ...words) => spawnSync(process.execPath,
-  [join(dist, "embed/klog-cli.mjs"), ...words], { cwd, encoding: "utf8" });
+const kaenLog = (cwd, ...words) => runCommand(words, { cwd });
 
 const root = makeFolder();
 

@@ -1,7 +1,6 @@
 // kaen-log render: the pictures in this process, and the command as the build has made it.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -9,7 +8,7 @@ import { test } from "node:test";
 import { estimateWidth } from "../../cli/render-font.js";
 import { pictureOf } from "../../cli/render-picture.js";
 import { loadAll } from "../../ui/lazy.js";
-import { dist } from "../support/dist.js";
+import { runCommand } from "../support/command.js";
 import { text } from "../support/messages.js";
 import { makeFolder } from "../support/pack.js";
 import { record } from "../support/recordings.js";
@@ -102,9 +101,8 @@ writeFileSync(join(folder, "lesson.md"), `<klog-playground script="sned"></klog-
   <p slot="step" data-run="send soup">Again</p>
 </klog-playground>`);
 writeFileSync(join(folder, "a.vue"), '<klog-playground :setup="more" script="send tea" />');
-const render = (line, input = "") => spawnSync(process.execPath,
-  [join(dist, "embed/klog-cli.mjs"), "render", ...line.split(" ")],
-  { cwd: folder, input, encoding: "utf8" });
+const render = (line, input = "") =>
+  runCommand(["render", ...line.split(" ")], { cwd: folder, input });
 
 ciTest("a lesson's steps, key events, icons and language apply", async () => {
   const recording = await record("send tea", "send rice", Array(3).fill("send soup"));

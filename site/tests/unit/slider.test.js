@@ -1,7 +1,6 @@
 // A slider's notation and markup, and what kaen-log check says about them.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -11,7 +10,7 @@ import { Slider } from "../../ui/guide/slider.js";
 import { textOf } from "../../ui/source/lesson.js";
 import { readSlider } from "../../ui/source/slider-markup.js";
 import { expandScript, listValues, selectValues } from "../../ui/source/slider-notation.js";
-import { dist } from "../support/dist.js";
+import { runCommand } from "../support/command.js";
 import { makeFolder } from "../support/pack.js";
 import { SLIDER_LESSON } from "../support/slider.js";
 import { ciTest } from "../support/tier.js";
@@ -75,8 +74,7 @@ ciTest("kaen-log check reports each mistake in a slider once, at its line", () =
     writeFileSync(join(cwd, `${i}.html`), SLIDER_LESSON.replace(from, to));
   }
   writeFileSync(join(cwd, "sound.md"), SLIDER_LESSON);
-  const { stderr } = spawnSync(process.execPath, [join(dist, "embed/klog-cli.mjs"), "check", "."],
-    { cwd, encoding: "utf8" });
+  const { stderr } = runCommand(["check", "."], { cwd });
   const lines = stderr.split("\n").filter((line) => line && !line.includes(": note: "));
   assert.equal(lines.length, MISTAKES.length, stderr);
   for (const [i, [, , want]] of MISTAKES.entries()) {
