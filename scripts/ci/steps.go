@@ -93,7 +93,9 @@ var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", 
 // sequentialSweeps are long tests in those packages that exercise no concurrency.
 const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|" +
 	"^TestAPageSaysOfAFile|^TestMemoryDoesNotGrow|^TestOffsetForTimeFindsTheFirst|" +
-	"^TestADemoEndsAtItsLimit|^TestRequestThatNamesManyPartitions|^TestTheBrokerResumesByItself"
+	"^TestADemoEndsAtItsLimit|^TestRequestThatNamesManyPartitions|^TestTheBrokerResumesByItself|" +
+	"^TestCutAtAnyByte|^TestVerifyAndAReader|^TestFirstRowOfTheTable|^TestATruncatedLogEquals|" +
+	"^TestRandomTransactions|^TestStateIsTrueOfEveryCrash"
 
 // onGoCode makes a command of args that is given all the Go code.
 func onGoCode(args ...string) command { return program(append(args, goCode...)...) }
