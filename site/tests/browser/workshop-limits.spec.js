@@ -32,12 +32,21 @@ const PROGRAMS = {
   "the longest chain of calls": [chainOfCalls(100), "fails", "no ack"],
 };
 
+/** Runs in the page, and acts like a paste. In Chromium, fill() types each line by itself. */
+function paste(editor, program) {
+  editor.value = program;
+  editor.dispatchEvent(new Event("input", { bubbles: true }));
+}
+
 test("no program overflows the stack @firefox", async ({ page, site }) => {
   const said = listen(page);
-  const { judge, verdict } = await openLevel(page, `${site.url}en/workshop-produce.html`);
+  const { button, editor, expectVerdict, verdict } =
+    await openLevel(page, `${site.url}en/workshop-produce.html`);
   for (const [name, [program, expected, words]] of Object.entries(PROGRAMS)) {
     await test.step(name, async () => {
-      await judge(program, expected);
+      await editor.evaluate(paste, program);
+      await button("workshop.judge").click();
+      await expectVerdict(expected);
       await expect(verdict).toContainText(words);
     });
   }
