@@ -7,6 +7,7 @@ import { unfold } from "../support/chapter.js";
 import { download } from "../support/download.js";
 import { listen, test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
+import { paste } from "../support/paste.js";
 import { openLesson, openPlayground, openStepMode, playgroundOf } from "../support/playground.js";
 import { usePrintStyles } from "../support/print.js";
 import { STUCK_FOR_A_WEEK } from "../support/scenarios.js";
@@ -296,11 +297,7 @@ test("the log can be cut anywhere, and everywhere", async ({ page, site }) => {
 test("a long run can be stopped, and the next one works", async ({ page, site }) => {
   const play = await openStepMode(page, `${site.url}en/playground.html`);
   await expect(play.element).toHaveJSProperty("state", "own"); // or Stop might end the preload
-  // Like a paste. fill() would type 9,000 lines one by one.
-  await play.script.evaluate((editor) => {
-    editor.value = "send a\ncrash\nrestart\n".repeat(3000);
-    editor.dispatchEvent(new Event("input"));
-  });
+  await paste(play.script, "send a\ncrash\nrestart\n".repeat(3000));
   await play.button("run.stop").click();
   await expect(play.status).toHaveText(play.t("run.stopped"));
   await play.press("undo", "send");

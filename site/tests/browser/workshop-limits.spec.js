@@ -4,6 +4,7 @@ import { expect } from "@playwright/test";
 
 import { listen, test } from "../support/fixture.js";
 import { openLevel } from "../support/level.js";
+import { paste } from "../support/paste.js";
 
 const nested = (count, deeper, use) => `x = 0\nfor i in range(${count}):\n  x = ${deeper}\n${use}`;
 
@@ -32,19 +33,13 @@ const PROGRAMS = {
   "the longest chain of calls": [chainOfCalls(100), "fails", "no ack"],
 };
 
-/** Runs in the page, and acts like a paste. In Chromium, fill() types each line by itself. */
-function paste(editor, program) {
-  editor.value = program;
-  editor.dispatchEvent(new Event("input", { bubbles: true }));
-}
-
 test("no program overflows the stack @firefox", async ({ page, site }) => {
   const said = listen(page);
   const { button, editor, expectVerdict, verdict } =
     await openLevel(page, `${site.url}en/workshop-produce.html`);
   for (const [name, [program, expected, words]] of Object.entries(PROGRAMS)) {
     await test.step(name, async () => {
-      await editor.evaluate(paste, program);
+      await paste(editor, program);
       await button("workshop.judge").click();
       await expectVerdict(expected);
       await expect(verdict).toContainText(words);
