@@ -66,6 +66,9 @@ type nesting struct {
 	optional  map[int]bool // the opening brackets in the conditional operands of merges
 	closed    int          // the block that ended last
 	branches  map[int]int  // for each line in a branch, the line on which that starts
+
+	mapFunctions map[string]bool // by name, whether a function of the file returns a map
+	mapCalls     map[int]bool    // the blocks of the calls that give such a map
 }
 
 // at returns an empty token beyond either end.
@@ -236,13 +239,18 @@ func (n *nesting) close() {
 	}
 }
 
-// assign starts a new object, unless the statement extends the old one, as in x = append(x, y).
-func (n *nesting) assign(operator int) {
+// assignedAt returns the name that an assignment's operator gives a value.
+func (n *nesting) assignedAt(operator int) token {
 	i := operator - 1
 	if n.at(i-1).is(",", ":") && !n.at(i).startsLine { // "x, err :=" or "x: Type ="
 		i -= 2
 	}
-	name, top := n.at(i), n.top()
+	return n.at(i)
+}
+
+// assign starts a new object, unless the statement extends the old one, as in x = append(x, y).
+func (n *nesting) assign(operator int) {
+	name, top := n.assignedAt(operator), n.top()
 	if !name.isWord() {
 		return
 	}

@@ -107,11 +107,14 @@ func (n *nesting) hasComputedKey(bracket int) bool {
 }
 
 // noteSum records a sum of maps that starts at a token. One operand must plainly be a map, because
-// the same operators join strings.
+// the same operators join strings. A sum of the file's own map functions hides nothing.
 func (n *nesting) noteSum(i int) {
 	operands := n.sumAt(i)
 	if len(operands) < 2 || n.merges[operands[0].start] != 0 ||
 		!slices.ContainsFunc(operands, n.isMap) {
+		return
+	}
+	if !slices.ContainsFunc(operands, func(o operand) bool { return !n.callsMapFunction(o.start) }) {
 		return
 	}
 	owner := n.top().block
@@ -137,6 +140,9 @@ func (n *nesting) addMerge(owner int, operands []operand) {
 // noteCall records what a call merges or loads, if it is one that does.
 func (n *nesting) noteCall(call, callee, bracket int) {
 	b, name := &n.Blocks[call], n.at(callee).text
+	if n.callsMapFunction(callee) {
+		n.mapCalls[call] = true
+	}
 	receiverName := withoutLastName(name)
 	receiver := n.variables[receiverName]
 	isOnMap := n.holdsMap(n.Blocks[receiver].Value) || n.at(callee-1).is(".") && n.holdsMap(b.Owner)
@@ -158,6 +164,8 @@ func (n *nesting) noteCall(call, callee, bracket int) {
 	case mergeMethod().MatchString(name), isOnMap && mapMethod().MatchString(name):
 		if receiverName != "" && receiver != b.Owner { // the result is a new object
 			b.Includes = []Include{{receiver, n.at(callee).fragment}}
+		} else if n.at(callee-1).is(".") && n.mapCalls[b.Owner] { // base().plus(…)
+			n.includeHidden(call, callee)
 		}
 	default:
 		return

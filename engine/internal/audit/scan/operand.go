@@ -100,16 +100,19 @@ var conversion = Pattern(`\.(asJava|copy|toMap|toProperties)$`)
 
 // isMap reports whether an operand is plainly a map, and so no string or number.
 func (n *nesting) isMap(o operand) bool {
-	first := n.at(o.start)
-	startsWithPair := first.is("[") && n.at(o.start+2).is(":") ||
-		first.is("(") && n.at(o.start+2).is("->", "to")
-	return first.is("{") || startsWithPair || mapConstructor().MatchString(first.text) ||
+	return n.startsMapLiteral(o.start) || n.callsMapFunction(o.start) ||
 		n.holdsMap(n.Blocks[n.variableOf(o)].Value)
+}
+
+func (n *nesting) startsMapLiteral(i int) bool {
+	first := n.at(i)
+	startsWithPair := first.is("[") && n.at(i+2).is(":") || first.is("(") && n.at(i+2).is("->", "to")
+	return first.is("{") || startsWithPair || mapConstructor().MatchString(first.text)
 }
 
 func (n *nesting) holdsMap(block int) bool {
 	b := n.Blocks[block]
-	return b.IsMerge || b.Head == "{" || mapConstructor().MatchString(b.Head)
+	return b.IsMerge || b.Head == "{" || mapConstructor().MatchString(b.Head) || n.mapCalls[block]
 }
 
 func (n *nesting) isLiteral(o operand) bool {

@@ -140,6 +140,48 @@ func TestAMergeCountsOutsideTheFunctionThatMakesTheClient(t *testing.T) {
 		"c = base()\n  c.update(x)\n  Producer(c)")
 }
 
+func TestTheResultOfAFunctionOfTheFileCanBeMerged(t *testing.T) {
+	for _, function := range []string{
+		"def base():\n  return {'acks': 'all'}",
+		"def base(self):\n  c = {'acks': 'all'}\n  return c",
+		"def base(self) -> dict[str, str]:\n  c: Settings = {'acks': 'all'}\n  return c",
+	} {
+		python := "import confluent_kafka\ndef f(x):\n  @\n" + function
+		checkLines(t, python, "librdkafka ? ?; librdkafka all false", "Producer(base() | x)",
+			"Producer(self.base() | x)", "c = base() | x\n  Producer(c)", "b = base()\n  Producer(b | x)")
+		checkLines(t, python, "librdkafka all false", "Producer(base() | {'a': x})")
+	}
+
+	kotlin := importJava + "fun base() = mapOf(\"acks\" to \"all\")\n@"
+	checkLines(t, kotlin, "java ? ?; java all true", "KafkaProducer<K, V>(base() + x)",
+		"val c = base() + x\nKafkaProducer<K, V>(c)", "KafkaProducer<K, V>(base().plus(x))")
+
+	const sum = "KafkaProducer<K, V>(base() + tls())\nfun tls(): Map<K, V> = "
+	checkLines(t, kotlin, "java all true", sum+`mapOf("a" to b)`)
+	checkLines(t, kotlin, "java ? ?; java all true", sum+"x()", sum+`mapOf("a" to b) + x`)
+
+	scala := importJava + "def base: Map[K, V] = Map(\"acks\" -> \"all\")\ndef f() = {\n  @\n}"
+	checkLines(t, scala, "java ? ?; java all true", "new KafkaProducer[K, V]((base ++ x).asJava)",
+		"val c = base ++ x\n  new KafkaProducer[K, V](c.asJava)")
+}
+
+func TestTextFromAFunctionOfTheFileIsNoMerge(t *testing.T) {
+	const kotlin = importJava + `fun ids() = mapOf("a" to "b")
+fun id(): String {
+  val all = mapOf("a" to "b")
+  return all["a"]
+}
+fun f() {
+  val c = Properties()
+  c.put("acks", "all")
+  @
+  c.put("client.id", s)
+  KafkaProducer<K, V>(c)
+}`
+	checkLines(t, kotlin, "java all true", "val s = id() + x", `val s = ids()["a"] + x`,
+		`val s = ids().getValue("a") + x`, "val a = ids()[\"a\"]\n  val s = a + x")
+}
+
 func TestASettingInAConditionalOperandIsUnknown(t *testing.T) {
 	checkLines(t, importKafkaJS+"k.producer(@)", "kafkajs all ?",
 		"{ ...(prod ? { idempotent: true } : {}) }", "{ ...(test ? {} : { idempotent: true }) }",
