@@ -79,6 +79,13 @@ func TestLinksBetweenTheCourseAndTheManualAreChecked(t *testing.T) {
 	}
 }
 
+func TestAMissingManualIsReported(t *testing.T) {
+	_, err := new(Sources).ManualSearchIndex(testAssets)
+	if err == nil || !strings.Contains(err.Error(), "site/docs") {
+		t.Errorf("got %v, want an error that names the manual's folder", err)
+	}
+}
+
 func TestTheManualIsSearchedApartFromTheCourse_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	course, err := repoSources(t).SearchIndexes(testAssets)

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"errors"
 	"maps"
 	"path"
 	"regexp"
@@ -21,6 +22,9 @@ var manualTerms = []string{"scenario", "guide", "expect", "difference", "call"}
 // so that its pages never take the place of a lesson in the course's results. Errors are as for
 // Load.
 func (s *Sources) ManualSearchIndex(assets Assets) (SearchIndex, error) {
+	if s.manual == nil {
+		return SearchIndex{}, errors.New(manual.Dir + ": the manual's pages are missing")
+	}
 	c := s.newCourse(assets)
 	var index SearchIndex
 	err := c.run(c.loadEditions, c.loadProseData, c.parsePages, func() {
