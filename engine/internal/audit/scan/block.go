@@ -239,7 +239,7 @@ func (n *nesting) close() {
 	}
 }
 
-// assignedAt returns the name that an assignment's operator gives a value.
+// assignedAt returns the name on the left of an assignment's operator.
 func (n *nesting) assignedAt(operator int) token {
 	i := operator - 1
 	if n.at(i-1).is(",", ":") && !n.at(i).startsLine { // "x, err :=" or "x: Type ="
@@ -325,6 +325,9 @@ func endsInField(name string) bool {
 	dot := strings.LastIndexByte(name, '.')
 	return dot > 0 && len(name) < MaxKeyLength && 'A' <= name[dot+1] && name[dot+1] <= 'Z'
 }
+
+// LastName returns what follows the last dot.
+func LastName(name string) string { return name[strings.LastIndexByte(name, '.')+1:] }
 
 func withoutLastName(name string) string { return name[:max(strings.LastIndexByte(name, '.'), 0)] }
 

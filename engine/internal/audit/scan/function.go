@@ -1,7 +1,5 @@
 package scan
 
-import "strings"
-
 // The functions of a file that return a map literal. A call of one tells a merge from a sum of
 // strings.
 
@@ -11,7 +9,7 @@ func (n *nesting) findMapFunctions() map[string]bool {
 	for i, t := range n.tokens {
 		switch next := n.at(i + 1); {
 		case t.is("def", "fun") && next.isWord():
-			function, locals = lastName(next.text), map[string]bool{}
+			function, locals = LastName(next.text), map[string]bool{}
 			found[function] = found[function] || n.isDefinedAsMap(i+1)
 		case t.is("=") && n.startsMapLiteral(i+1):
 			locals[n.assignedAt(i).text] = true
@@ -39,11 +37,11 @@ func (n *nesting) isDefinedAsMap(name int) bool {
 	return false
 }
 
-// callsMapFunction reports whether such a call starts at a token, and what follows takes no single
-// value out of its result. Scala needs no brackets.
+// callsMapFunction reports whether a token starts a call of a map function, and what follows takes
+// no single value out of its result. In Scala, a call needs no brackets.
 func (n *nesting) callsMapFunction(callee int) bool {
 	name, end := n.at(callee).text, callee+1
-	if !n.mapFunctions[lastName(name)] {
+	if !n.mapFunctions[LastName(name)] {
 		return false
 	}
 	if n.at(end).is("(") {
@@ -57,4 +55,11 @@ func (n *nesting) callsMapFunction(callee int) bool {
 	return !takesValue
 }
 
-func lastName(name string) string { return name[strings.LastIndexByte(name, '.')+1:] }
+func (n *nesting) allCallMapFunctions(operands []operand) bool {
+	for _, o := range operands {
+		if !n.callsMapFunction(o.start) {
+			return false
+		}
+	}
+	return true
+}

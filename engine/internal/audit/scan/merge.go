@@ -107,14 +107,14 @@ func (n *nesting) hasComputedKey(bracket int) bool {
 }
 
 // noteSum records a sum of maps that starts at a token. One operand must plainly be a map, because
-// the same operators join strings. A sum of the file's own map functions hides nothing.
+// the same operators join strings.
 func (n *nesting) noteSum(i int) {
 	operands := n.sumAt(i)
 	if len(operands) < 2 || n.merges[operands[0].start] != 0 ||
 		!slices.ContainsFunc(operands, n.isMap) {
 		return
 	}
-	if !slices.ContainsFunc(operands, func(o operand) bool { return !n.callsMapFunction(o.start) }) {
+	if n.allCallMapFunctions(operands) { // each function's literal is read where it stands
 		return
 	}
 	owner := n.top().block

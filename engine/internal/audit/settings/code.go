@@ -34,7 +34,8 @@ func (r *reading) readCode(entries []scan.Entry) {
 		}
 	}
 	has := func(field string) bool {
-		return slices.ContainsFunc(entries, func(e scan.Entry) bool { return lastName(e.Key) == field })
+		return slices.ContainsFunc(entries,
+			func(e scan.Entry) bool { return scan.LastName(e.Key) == field })
 	}
 	cr.readsWithoutGroup = has("Partition") && has("NewReader") && !has("GroupID")
 	cr.findTopicConfigs()
@@ -177,14 +178,14 @@ var pascalCase = scan.Pattern(`^([A-Z][a-z]+)+$`)
 // candidateOf returns an entry as one of a library's settings, and its side, or "" if it is none.
 func (r codeReader) candidateOf(lib *library, e scan.Entry) (candidate, scan.Side) {
 	c := newCandidate(e)
-	isDotNet := pascalCase().MatchString(lastName(e.Key))
+	isDotNet := pascalCase().MatchString(scan.LastName(e.Key))
 	switch {
 	case lib == kafkaJS:
 		if !r.translateKafkaJS(&c) {
 			return c, ""
 		}
 	case lib.options != nil:
-		isOfWebSocket := lastName(e.Key) == "ReadMessage" && e.Value == ""
+		isOfWebSocket := scan.LastName(e.Key) == "ReadMessage" && e.Value == ""
 		if isOfWebSocket || !lib.translate(&c) {
 			return c, ""
 		}
@@ -209,7 +210,7 @@ func (r codeReader) candidateOf(lib *library, e scan.Entry) (candidate, scan.Sid
 	case e.Form == scan.Literal:
 		c.name = canonical(bySquashed[squash(e.Key)])
 	case lib == otherClient, lib == librdkafka && (isDotNet || e.Key == Acks && !e.IsComputed):
-		c.written = lastName(e.Key)
+		c.written = scan.LastName(e.Key)
 		c.name = canonical(bySquashed[squash(c.written)])
 	default:
 		return c, ""

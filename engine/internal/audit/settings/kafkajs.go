@@ -37,12 +37,13 @@ var kafkaJS = &library{
 
 // methodOf returns the name of the call that gets an object, or "".
 func (r codeReader) methodOf(object int) string {
-	return strings.TrimSuffix(lastName(r.blocks[r.blocks[object].Owner].Head), "(")
+	return strings.TrimSuffix(scan.LastName(r.blocks[r.blocks[object].Owner].Head), "(")
 }
 
 // translateKafkaJS also looks at the call that gets an option, since each call has its own.
 func (r codeReader) translateKafkaJS(c *candidate) bool {
-	if c.Form == scan.Call && lastName(c.Key) == "subscribe" && onlyTopics().MatchString(c.Value) {
+	if c.Form == scan.Call && scan.LastName(c.Key) == "subscribe" &&
+		onlyTopics().MatchString(c.Value) {
 		c.name, c.Value, c.written = Reset, "latest", ""
 		c.IsComputed, c.isImplied = false, true
 		return true

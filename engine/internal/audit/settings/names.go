@@ -51,9 +51,6 @@ func dotted(e scan.Entry) string {
 	return strings.ReplaceAll(key, "]", "")
 }
 
-// lastName returns what follows the last dot.
-func lastName(key string) string { return key[strings.LastIndexByte(key, '.')+1:] }
-
 // sideOf returns the side of a client's setting, also of one that is not modelled, or "".
 func sideOf(name string) scan.Side {
 	switch k := keyOf(name); {

@@ -83,7 +83,7 @@ func (doc *document) mayBeOfShipper() bool {
 
 // readShipper reads a setting in a log shipper's YAML, such as output.kafka.required_acks.
 func (r *reading) readShipper(c candidate) bool {
-	c.written = lastName(c.Key)
+	c.written = scan.LastName(c.Key)
 	c.name = canonical(bySquashed[squash(c.written)])
 	side := sideOf(c.name)
 	if c.Form != scan.YAML || side == "" || !shipperSides[side]().MatchString(c.Key) {

@@ -30,7 +30,7 @@ var (
 
 // isReplicasField is false for min.insync.replicas, and for the replicas of an internal topic.
 func isReplicasField(key string) bool {
-	return replicasField().MatchString(squash(lastName(key))) &&
+	return replicasField().MatchString(squash(scan.LastName(key))) &&
 		slices.Equal(mentionedSettings(key), []string{Replicas})
 }
 
@@ -40,7 +40,7 @@ func (r *reading) findTopicBlocks(entries []scan.Entry) {
 	var firsts []scan.Entry
 	for _, e := range entries {
 		e.Block = r.blockOf(e)
-		field, b := squash(lastName(e.Key)), r.text.Blocks[e.Block]
+		field, b := squash(scan.LastName(e.Key)), r.text.Blocks[e.Block]
 		switch {
 		case b.Line == 0, e.Form == scan.Variable, r.document(e.Document).values["kind"] == "KafkaTopic":
 		case nameField().MatchString(field):
@@ -75,7 +75,7 @@ const maxTopicDepth = 3
 func (r *reading) readTopicBlock(c candidate) bool {
 	id := r.blockOf(c.Entry)
 	if d := r.topicBlocks[id]; d != nil && isReplicasField(c.Key) {
-		c.name, c.written = Replicas, lastName(c.Key)
+		c.name, c.written = Replicas, scan.LastName(c.Key)
 		r.take(d, c)
 		return true
 	}
