@@ -7,6 +7,7 @@ import { chapterOn, unfold } from "../support/chapter.js";
 import { identical, saveData, test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
+import { resize } from "../support/resize.js";
 
 /** @import { Locator, Page } from "@playwright/test" */
 
@@ -90,7 +91,7 @@ test("a pinned player never covers what has the focus", async ({ page, site }) =
   expect(buttons.length).toBeGreaterThan(6);
   await page.keyboard.press("Tab");
   for (const [width, height] of [[1280, 500], [390, 700]]) {
-    await page.setViewportSize({ width, height });
+    await resize(page, { width, height });
     for (const [i, button] of buttons.entries()) {
       await button.evaluate((target, isFromBelow) => {
         window.scrollTo(0, isFromBelow ? document.body.scrollHeight : 0);

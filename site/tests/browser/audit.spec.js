@@ -8,6 +8,7 @@ import { violations } from "../support/axe.js";
 import { misfits } from "../support/fit.js";
 import { languages, listen, test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
+import { resize } from "../support/resize.js";
 
 const open = (page, site, hash = "") => openAudit(page, `${site.url}en/check.html${hash}`);
 const unfold = (page, key) => page.locator("summary", { hasText: text("en", key) }).click();
@@ -223,7 +224,7 @@ for (const [lang, width, colorScheme] of [["th", 320, "dark"], ["en", 1366, "lig
     await button("audit.change").click();
     expect(await faults()).toEqual([]);
     for (const wider of [640, 896, 1000]) { // where the header gains a part
-      await page.setViewportSize({ width: wider, height: 800 });
+      await resize(page, { width: wider, height: 800 });
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(wider);
     }
   });

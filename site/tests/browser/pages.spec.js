@@ -16,6 +16,7 @@ import { misfits } from "../support/fit.js";
 import { TEXT, faint } from "../support/inks.js";
 import { pattern } from "../support/messages.js";
 import { manualPages, pages } from "../support/pages.js";
+import { resize } from "../support/resize.js";
 import { exhaustiveIf, isExhaustive } from "../support/tier.js";
 import { settled, useAll } from "../support/use.js";
 
@@ -113,10 +114,7 @@ for (const { path, lang } of [...pages, ...manualPages]) {
 
       await page.locator(".course-menu > summary").click();
       for (const width of [1280, 320]) {
-        await page.setViewportSize({ width, height: 640 });
-        // A player is drawn again on the frame after its box has changed.
-        await page.evaluate(() =>
-          new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+        await resize(page, { width, height: 640 });
         expect.soft(await page.evaluate(misfits), `${width} px`).toEqual([]);
       }
     });

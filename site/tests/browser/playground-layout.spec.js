@@ -5,6 +5,7 @@ import { expect } from "@playwright/test";
 import { test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
+import { resize } from "../support/resize.js";
 import { gate } from "../support/server.js";
 
 const DESKTOP = { width: 1280, height: 800 };
@@ -122,7 +123,7 @@ test("the playground page shows an example where the reader chose it", async ({ 
     await expect(part).toBeInViewport(WHOLE);
   }
 
-  await page.setViewportSize(PHONE);
+  await resize(page, PHONE);
   await play.button("example.leader-failure").click();
   await play.example("torn-tail").click();
   await expect(play.script).toHaveValue(/crash --keep/);

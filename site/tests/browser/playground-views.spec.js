@@ -10,6 +10,7 @@ import { TEXT, faint } from "../support/inks.js";
 import { pattern, text } from "../support/messages.js";
 import { pages } from "../support/pages.js";
 import { openLesson, playgroundOf } from "../support/playground.js";
+import { resize } from "../support/resize.js";
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -24,7 +25,7 @@ async function open(given, script, controls, views = "picture") {
 /** Everything fits and has enough contrast: light on a phone, and dark on a desktop. */
 async function expectReadable(page) {
   for (const [width, colorScheme] of [[320, "light"], [1280, "dark"]]) {
-    await page.setViewportSize({ width, height: 740 });
+    await resize(page, { width, height: 740 });
     await page.locator("klog-playground").evaluate((element, theme) =>
       element.setAttribute("theme", theme), colorScheme);
     expect([...await page.evaluate(misfits), ...await page.evaluate(faint, TEXT)]).toEqual([]);
@@ -43,7 +44,7 @@ test("the log view has no lanes, and the script view marks the playhead's line",
   const transcript = play.element.getByRole("group", { name: play.t("play.transcript") }).last();
   await expect(transcript).toContainText("> send rice");
   await expectReadable(page);
-  await page.setViewportSize({ width: 360, height: 740 });
+  await resize(page, { width: 360, height: 740 });
   await play.timeline.press("Home");
   await play.button("player.next").click();
   await expect(transcript).not.toContainText("> send rice");
