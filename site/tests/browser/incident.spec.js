@@ -103,6 +103,23 @@ test("Replay and the changes stay in place when the first run appears", async ({
   expect(await places()).toEqual(before);
 });
 
+test("Replay takes a press while the first run is computed", async ({ page, site }) => {
+  const play = await openLesson({ page, site }, EXAMPLE.replace('loading="lazy"', ""));
+  await changeOf(play, "Mailers").selectOption({ label: "2" });
+  // The page presses it, because the driver would wait for a disabled button.
+  await play.button("incident.replay").evaluate((replay) => {
+    const root = replay.getRootNode();
+    new MutationObserver((_, observer) => {
+      if (!root.querySelector(".test-bar progress")) return;
+      observer.disconnect();
+      replay.click();
+    }).observe(root, { subtree: true, childList: true });
+  });
+  await play.button("play.start").click();
+  await expectSolved(play);
+  expect(await lessonOf(play)).toMatchObject({ replays: 1 });
+});
+
 test("work survives a reload and a new language, until reset()", async ({ page, site }) => {
   const play = await openLesson({ page, site }, EXAMPLE);
   await page.getByRole("button", { name: "Hint 1 of 1" }).click();

@@ -41,8 +41,8 @@ export class IncidentSession {
   #lastReplay = null;
   /** @type {Replay | null} the last that met the goal */
   #solvingReplay = null;
-  /** @type {number | null} */
-  #percent = null;
+  /** @type {{ percent: number, isOriginal: boolean } | null} of the run that is being computed */
+  #progress = null;
   /** @type {Choice[] | null} a saved fix, which the next run judges in place of the selection */
   #resumed = null;
   #outcome = IDLE;
@@ -71,9 +71,14 @@ export class IncidentSession {
     return this.#lastReplay;
   }
 
-  /** The progress of the replay that the engine is computing. */
+  /** The progress of the run that the engine is computing. */
   get percent() {
-    return this.#percent;
+    return this.#progress?.percent ?? null;
+  }
+
+  /** The engine is computing a run with changes. */
+  get isReplaying() {
+    return this.#progress !== null && !this.#progress.isOriginal;
   }
 
   /** The last replay has met the goal, or the reader has returned to an earlier fix. */
@@ -205,7 +210,7 @@ export class IncidentSession {
     const isOriginal = chosen.length === 0;
     const request = replayRequest(markup, lesson.goal, chosen, lang);
     const onPercent = (/** @type {number} */ percent) => {
-      this.#percent = percent;
+      this.#progress = { percent, isOriginal };
       const key = isOriginal ? "incident.opening" : "incident.replaying";
       controller.set("running", this.#t(key, { percent }));
     };
@@ -215,7 +220,7 @@ export class IncidentSession {
       console.warn("kaen-log:", "refusal" in reply ? reply.refusal : reply.errors);
       throw klogError("usage", await this.#refusalText(chosen, call), {}, "script");
     } finally {
-      this.#percent = null;
+      this.#progress = null;
     }
   }
 

@@ -20,16 +20,18 @@ import { overLimitText } from "./choice-text.js";
 
 /** @type {(parts: Uses, options: Options) => Child} */
 export function testBarView(parts, options) {
-  const { t, attempt, context, session: { percent } } = parts;
+  const { t, attempt, context, session: { percent, isReplaying } } = parts;
   const { controller } = context;
-  const isReplaying = options.isWaiting || percent !== null;
+  const hasProgress = options.isWaiting || percent !== null;
+  // The original run starts by itself, so a press meanwhile must wait for its turn.
+  const isDisabled = options.isWaiting || isReplaying;
   const putBack = () => {
     attempt.putAllBack();
     context.update();
   };
   const names = attempt.changesMadeBy(attempt.displaced).map(({ change }) => change.label.text);
   return h("div", { class: attempt.isOverLimit ? "test-bar task is-over-limit" : "test-bar task" },
-    isReplaying && h("progress",
+    hasProgress && h("progress",
       { "max": 100, "value": percent ?? 0, "aria-label": t("incident.progress") }),
     options.warning,
     h("p", { "class": "changes-note", "aria-live": "polite", "tabindex": -1 },
@@ -37,10 +39,10 @@ export function testBarView(parts, options) {
       attempt.isOverLimit && overLimitText(t, attempt)),
     h("div", { class: "feedback" },
       statusView(parts, options),
-      stopButton(controller, isReplaying && controller.isBusy)),
+      stopButton(controller, hasProgress && controller.isBusy)),
     h("div", { class: "test-buttons" },
       button(t("incident.replay"), options.test,
-        { class: "primary", part: "run", disabled: isReplaying }),
+        { class: "primary", part: "run", disabled: isDisabled }),
       button(countText(parts), options.showChanges,
         { "class": "tool changes-count", "aria-live": "polite" }),
       button(t("incident.put-back"), putBack,
