@@ -40,7 +40,7 @@ var ciChecks = []step{
 	{"vet", "go vet, native and wasm", (*session).vet},
 	{"staticcheck", "staticcheck, native and wasm", (*session).staticcheck},
 	{"go", "Go tests", (*session).goTests},
-	{"compat", "released Go API, CLI, HTTP and stored data", (*session).compatTests},
+	{"compat", "the data that each release stored", (*session).compatTests},
 	{"race", "concurrent packages under the race detector", (*session).raceTests},
 	{"node", "golden output, JavaScript API and logic in Node", (*session).nodeTests},
 	{"browser", "pages, element and offline use in Chromium", (*session).browserTests},

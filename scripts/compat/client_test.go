@@ -29,22 +29,15 @@ func clientOf(t *testing.T, b *kafkaapi.Broker, conn *kafkaapi.Conn) client {
 	return client{t, func(frame []byte) ([]byte, error) { return b.Handle(conn, frame[4:]) }}
 }
 
-func (c client) try(request kmsg.Request) (kmsg.Response, error) {
+func (c client) send(request kmsg.Request) kmsg.Response {
+	c.t.Helper()
 	frame, err := c.exchange(kmsg.NewRequestFormatter().AppendRequest(nil, request, 1))
-	if err != nil {
-		return nil, err
-	}
+	check(c.t, err)
 	response, body := request.ResponseKind(), frame[8:] // after the size and the correlation id
 	if response.IsFlexible() {
 		body = body[1:] // and the header's tags
 	}
-	return response, response.ReadFrom(body)
-}
-
-func (c client) send(request kmsg.Request) kmsg.Response {
-	c.t.Helper()
-	response, err := c.try(request)
-	check(c.t, err)
+	check(c.t, response.ReadFrom(body))
 	return response
 }
 

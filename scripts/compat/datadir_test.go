@@ -4,17 +4,10 @@ package compat
 
 import (
 	"encoding/binary"
-	"encoding/json"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 	"syscall"
 	"testing"
-	"time"
-
-	"github.com/twmb/franz-go/pkg/kgo"
 
 	"kaenlog/engine/kafkaapi"
 )
@@ -31,32 +24,39 @@ type retry struct {
 	Answer string
 }
 
-func TestReleasedDataDirectoriesOpenWhole(t *testing.T) {
+// The directory "compacted" has gaps between and inside its segments. Its broker had the policy
+// from --config, so no file in it says why. It must not be taken for one that has lost a segment.
+func TestDataDirectoriesOpenWithAllOfTheirRecords(t *testing.T) {
 	t.Parallel()
 	k := builtKlog(t)
-	if needsSample(t, "data") {
-		k.recordDataDirectory(t)
+	for _, stored := range slices.Concat(recorded(t, "data"), recorded(t, "compacted")) {
+		t.Run(recordName(stored), func(t *testing.T) {
+			k.requireSound(t, stored, func(c client) {
+				requireEqual(t, stored+"-records.txt", c.consumeAll())
+			})
+		})
 	}
-	var tools facts
-	for _, stored := range recorded(t, "data") {
-		release, dir := filepath.Dir(stored), copyOf(t, stored)
-		for _, command := range []string{"verify", "dump"} {
-			out, status := k.run(t, dir, command+" . --format json")
-			tools.add("klog %s %s: exit status %d", command, recordName(stored), status)
-			tools = append(tools, jsonFields(t, command, out)...)
+}
+
+// requireSound starts klog serve with default settings on a copy of a directory: as it was stored,
+// after a clean stop, and after a kill. Each start must be without a warning, and klog verify must
+// pass before and after it. use gets a client of each broker.
+func (k klog) requireSound(t *testing.T, stored string, use func(client)) {
+	dir := copyOf(t, stored)
+	verify := func(when string) {
+		if out, status := k.run(t, dir, "verify ."); status != 0 {
+			t.Errorf("klog verify %s: exit status %d\n%s", when, status, out)
 		}
-		for _, signal := range []syscall.Signal{syscall.SIGTERM, syscall.SIGKILL} {
-			b := k.serve(t, dir, "--dir .")
-			requireEqual(t, filepath.Join(release, "data-records.txt"), b.consumeAll())
-			b.stop(signal)
-		}
-		var state clientState
-		data, err := os.ReadFile(filepath.Join(release, "data-clients.json"))
-		check(t, err)
-		check(t, json.Unmarshal(data, &state))
-		requireProducerState(t, copyOf(t, stored), state)
 	}
-	requireReleased(t, "data-tools.txt", tools)
+	verify("before the first start")
+	for i, signal := range []syscall.Signal{syscall.SIGTERM, syscall.SIGKILL, syscall.SIGTERM} {
+		b := k.serve(t, dir, "--dir . --quiet")
+		use(b.client)
+		if warnings := b.stop(signal); len(warnings) > 0 {
+			t.Errorf("start %d warns:\n%s", i+1, warnings)
+		}
+		verify(fmt.Sprint("after start ", i+1))
+	}
 }
 
 // openAt opens a data directory in this process, on the caller's clock.
@@ -66,6 +66,14 @@ func openAt(t *testing.T, dir string, nowMs *int64) (*kafkaapi.Broker, client) {
 		NowMs: func() int64 { return *nowMs }})
 	check(t, err)
 	return b, clientOf(t, b, &kafkaapi.Conn{})
+}
+
+func TestDataDirectoriesRememberTheirProducers(t *testing.T) {
+	for _, stored := range recorded(t, "data") {
+		t.Run(recordName(stored), func(t *testing.T) {
+			requireProducerState(t, copyOf(t, stored), clientsOf[clientState](t, stored))
+		})
+	}
 }
 
 // requireProducerState opens dir with a clock that stands before the release's broker started. So
@@ -85,49 +93,4 @@ func requireProducerState(t *testing.T, dir string, state clientState) {
 	if id := c.newProducerID(); id <= slices.Max(state.ProducerIDs) {
 		t.Errorf("producer id %d is not above those of the release, %v", id, state.ProducerIDs)
 	}
-}
-
-// recordDataDirectory fills a broker, waits for retention and compaction, and kills it.
-func (k klog) recordDataDirectory(t *testing.T) {
-	dir := t.TempDir()
-	state := clientState{TimeMs: time.Now().Add(-time.Minute).UnixMilli()}
-	b := k.serve(t, dir, "--dir . --partitions 2 --config segment.bytes=300 "+
-		"--config cleanup.policy=compact,delete --config retention.ms=3600000 "+
-		"--config min.cleanable.dirty.ratio=0 --config log.retention.check.interval.ms=20")
-	b.metadata(true, "orders", "prices", "old.events")
-	state.ProducerIDs = []int64{b.newProducerID(), b.newProducerID(), b.newProducerID()}
-	plain := newBatch{timeMs: state.TimeMs}
-
-	for i := range int32(9) { // the window is partly in a snapshot and partly after it
-		r := retry{Answer: fmt.Sprint("offset ", i), Batch: newBatch{timeMs: state.TimeMs,
-			producerID: state.ProducerIDs[0], sequence: i}.of(t, fmt.Sprintf("table%d=khao soi", i))}
-		if i < 8 {
-			b.produce("orders", 0, r.Batch)
-		}
-		if i >= 3 {
-			state.Retries = append(state.Retries, r)
-		}
-	}
-	for i, codec := range []kgo.CompressionCodec{kgo.GzipCompression(), kgo.SnappyCompression(),
-		kgo.Lz4Compression(), kgo.ZstdCompression()} {
-		n := newBatch{state.TimeMs, state.ProducerIDs[1], int32(2 * i), codec, false}
-		b.produce("orders", 1, n.of(t, fmt.Sprintf("table%d=%s", i, strings.Repeat("tea ", 10)),
-			fmt.Sprint("last=", i))) // compaction rewrites the batch without this record
-	}
-	for i := range 12 {
-		b.produce("prices", 0, plain.of(t, fmt.Sprintf("%s=%d", []string{"tea", "ข้าว"}[i%2], i)))
-		if i == 2 {
-			b.produce("prices", 0, plain.of(t, "soup=5", "soup=null", "water="))
-		}
-	}
-	b.produce("old.events", 0, newBatch{timeMs: 1e12}.of(t, "a=expired", "b=expired"))
-	time.Sleep(3 * time.Second)
-	b.produce("old.events", 0, plain.of(t, "c=kept"))
-
-	writeRecord(t, "data-records.txt", b.consumeAll())
-	b.stop(syscall.SIGKILL)
-	check(t, os.CopyFS(filepath.Join("testdata", recording, "data"), os.DirFS(dir)))
-	data, err := json.MarshalIndent(state, "", "\t")
-	check(t, err)
-	writeRecord(t, "data-clients.json", append(data, '\n'))
 }

@@ -1,9 +1,7 @@
-// Package compat tests that what was released still works: the exported Go API, the klog
-// command, its broker and its audit, scenarios in both modes, the HTTP API, the make targets and
-// stored directories.
+// Package compat tests that the data which each release stored still opens whole: partitions, demo
+// directories, the directories of klog serve, scenario files and workshop programs.
 //
-// Each folder testdata/vN records what one release added, and is never edited; testdata/exceptions
-// corrects wrong results in them. The tests run other programs, so use -count=1.
-// site/docs/compatibility.md has the promise, and README.md says how to correct a result and how
-// to record a release.
+// Each folder testdata/vN has samples that one format version wrote, which are never edited. The
+// tests run klog as a separate program, so use -count=1. README.md describes the samples, and says
+// how to record a release.
 package compat

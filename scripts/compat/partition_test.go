@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	hackos "github.com/hack-pad/hackpadfs/os"
@@ -12,9 +13,9 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-func TestReleasedPartitionsOpenWhole(t *testing.T) {
-	for _, stored := range recorded(t, "partitions/*") {
-		t.Run(stored, func(t *testing.T) {
+func TestPartitionsOpenWithAllOfTheirRecords(t *testing.T) {
+	for _, stored := range slices.Concat(recorded(t, "partitions/*"), recorded(t, "demo/[a-z]*")) {
+		t.Run(recordName(stored), func(t *testing.T) {
 			p := open(t, copyOf(t, stored))
 			logs, err := filepath.Glob(filepath.Join(stored, "*.log"))
 			check(t, err)
@@ -32,13 +33,24 @@ func TestReleasedPartitionsOpenWhole(t *testing.T) {
 	}
 }
 
-func TestAReleasedPartitionStillRecognisesARetry(t *testing.T) {
+func TestAPartitionStillRecognisesARetry(t *testing.T) {
 	p := open(t, copyOf(t, "testdata/v1/demo/idem"))
 	last, err := p.Read(14, 1<<10)
 	check(t, err)
 	clear(last[:8]) // producers send base offset 0
 	if r := p.Produce(last, 1); r.Err != nil || r.Base != 14 || p.LogEnd() != 15 {
 		t.Errorf("result %+v, log end %d; want offset 14 and log end 15", r, p.LogEnd())
+	}
+}
+
+func TestADemoReusesADemoDirectory(t *testing.T) {
+	want, err := os.ReadFile(root + "/engine/demo/golden/recovery.txt")
+	check(t, err)
+	for _, stored := range recorded(t, "demo") {
+		got, status := builtKlog(t).run(t, copyOf(t, stored), "recovery-demo --dir .")
+		if status != 0 || !bytes.Equal(got, want) {
+			t.Errorf("%s: exit status %d, output:\n%s", stored, status, got)
+		}
 	}
 }
 

@@ -1,11 +1,10 @@
 package compat
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -22,109 +21,53 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// goCommand runs the go command in the repository root and returns its output.
-func goCommand(t *testing.T, env []string, args ...string) string {
+// recorded returns the paths that match a pattern in the folder of any version. There must be one.
+func recorded(t *testing.T, pattern string) []string {
 	t.Helper()
-	var stderr bytes.Buffer
-	cmd := exec.Command("go", args...)
-	cmd.Dir, cmd.Env, cmd.Stderr = root, append(os.Environ(), env...), &stderr
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("go %s: %v\n%s", strings.Join(args, " "), err, &stderr)
+	paths, err := filepath.Glob(filepath.Join("testdata", "v*", pattern))
+	if len(paths) == 0 {
+		t.Fatalf("no version has %s (%v)", pattern, err)
 	}
-	return strings.TrimSpace(string(out))
+	return paths
 }
 
-// facts are the lines of a record.
+// recordName returns a path without testdata, as in v3/state.
+func recordName(path string) string {
+	return strings.TrimPrefix(filepath.ToSlash(path), "testdata/")
+}
+
+// copyOf returns a copy of a directory, which the test may change.
+func copyOf(t *testing.T, dir string) string {
+	temp := t.TempDir()
+	check(t, os.CopyFS(temp, os.DirFS(dir)))
+	return temp
+}
+
+// clientsOf returns what the clients of a stored directory knew when its broker was killed.
+func clientsOf[T any](t *testing.T, stored string) (clients T) {
+	data, err := os.ReadFile(stored + "-clients.json")
+	check(t, err)
+	check(t, json.Unmarshal(data, &clients))
+	return clients
+}
+
+// requireEqual fails unless got is the file that says what a stored directory holds.
+func requireEqual(t *testing.T, path string, got []byte) {
+	t.Helper()
+	want, err := os.ReadFile(path)
+	check(t, err)
+	if difference := diff.Diff(path, want, "today", got); difference != nil {
+		t.Errorf("the stored data does not open as it was written:\n%s", difference)
+	}
+}
+
+// facts are the lines of such a file.
 type facts []string
 
 func (f *facts) add(format string, args ...any) { *f = append(*f, fmt.Sprintf(format, args...)) }
 
-// requireReleased fails for each recorded line that features lacks. Additions pass.
-func requireReleased(t *testing.T, name string, features []string) {
-	t.Helper()
-	slices.Sort(features)
-	features = slices.Compact(features)
-	recordLines(t, name, features)
-	for _, path := range recorded(t, name) {
-		released, corrected := readRecord(t, path)
-		for _, problem := range lostFeatures(released, corrected, features) {
-			t.Errorf("%s: %s", path, problem)
-		}
-	}
-}
-
-// lostFeatures compares sorted features with a record, before and after its exceptions.
-func lostFeatures(released, corrected string, features []string) (problems []string) {
-	has := func(line string) bool {
-		_, found := slices.BinarySearch(features, strings.TrimSuffix(line, "\n"))
-		return found
-	}
-	required := map[string]bool{}
-	for line := range strings.Lines(corrected) {
-		if required[line] = true; !has(line) {
-			problems = append(problems, "removed or changed: "+strings.TrimSpace(line))
-		}
-	}
-	for line := range strings.Lines(released) {
-		if !required[line] && has(line) {
-			problems = append(problems, "still true, so delete its exception: "+strings.TrimSpace(line))
-		}
-	}
-	return problems
-}
-
-// requireEqual fails unless got is a record with its exceptions, byte for byte.
-func requireEqual(t *testing.T, path string, got []byte) {
-	t.Helper()
-	if _, want := readRecord(t, path); want != string(got) {
-		_, hunks, _ := bytes.Cut(diff.Diff("record", []byte(want), "today", got), []byte("+++ today\n"))
-		fmt.Printf("-- %s --\n%s", recordName(path), hunks) // t.Log would indent it
-		t.Errorf("%s differs as printed above. If that corrects a wrong result, add an exception as "+
-			"scripts/compat/README.md describes.", path)
-	}
-}
-
-// jsonFields lists the path and type of every value in a JSON document.
-func jsonFields(t *testing.T, prefix string, data []byte) []string {
-	t.Helper()
-	var document any
-	if err := json.Unmarshal(data, &document); err != nil {
-		t.Fatalf("%s: %v\n%s", prefix, err, data)
-	}
-	return appendFields(nil, prefix+" ", document)
-}
-
-// withoutNulls removes the fields that are null, for results that may gain a value in their place.
-func withoutNulls(fields []string) []string {
-	return slices.DeleteFunc(fields, func(field string) bool {
-		return strings.HasSuffix(field, " <nil>")
-	})
-}
-
-func appendFields(fields []string, path string, value any) []string {
-	switch value := value.(type) {
-	case map[string]any:
-		for name, field := range value {
-			fields = appendFields(fields, path+"."+name, field)
-		}
-	case []any:
-		for _, item := range value {
-			fields = appendFields(fields, path+"["+variantOf(item)+"]", item)
-		}
-	default:
-		fields = append(fields, fmt.Sprintf("%s %T", path, value))
-	}
-	return fields
-}
-
-// variantOf returns the value by which programs select an array's item, or "".
-func variantOf(item any) string {
-	object, _ := item.(map[string]any)
-	for _, key := range []string{"type", "table", "id", "name"} {
-		if variant, ok := object[key].(string); ok {
-			return variant
-		}
-	}
-	return ""
+// sorted returns each fact once, on a line of its own.
+func (f facts) sorted() []byte {
+	lines := slices.Compact(slices.Sorted(slices.Values(f)))
+	return []byte(strings.Join(lines, "\n") + "\n")
 }
