@@ -1,5 +1,5 @@
-// An author's incident for a release keeps its rules, and a learner's work on incidents still
-// opens. See site/docs/compatibility.md.
+// A learner's work on incidents, and a link to one, still open. incident.html is the author's
+// incident that some of the work was saved for. See site/docs/compatibility.md.
 
 import { readFileSync } from "node:fs";
 
@@ -36,7 +36,7 @@ const incidentsOn = (page, mark = "") =>
     .evaluateAll((links) => links.map((link) => link.getAttribute("href")).sort());
 
 for (const { release, text: html } of recorded("incident.html")) {
-  test(`an incident written for ${release} keeps its rules`, async ({ page, site }) => {
+  test(`the incident of ${release} makes each kind of edit`, async ({ page, site }) => {
     const { element } = await openLesson({ page, site }, html);
     const visible = (words) => element.getByText(words).filter({ visible: true });
     const debrief = ["too slow for lunch", "smaller batches", "second machine", "next incident"];

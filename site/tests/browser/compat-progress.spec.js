@@ -1,12 +1,13 @@
-// A progress file that a release saved still loads with all of its work.
-// See site/docs/compatibility.md.
+// A progress file that a release saved still loads with all of its work, and a learner's name
+// stays. See site/docs/compatibility.md.
 
 import { expect } from "@playwright/test";
 
-import { restoreStorage } from "../support/compat.js";
+import { restoreStorage, storageOf, toJSON } from "../support/compat.js";
 import { download } from "../support/download.js";
 import { test } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
+import { playgroundOf } from "../support/playground.js";
 import { loadProgress, progressButton } from "../support/progress-menu.js";
 import { isNew, record, recorded, recording } from "../support/releases.js";
 import { runDemos } from "../support/use.js";
@@ -14,6 +15,8 @@ import { runDemos } from "../support/use.js";
 const PAGE = "en/glossary.html";
 
 const buttonOf = (page, key) => page.getByRole("button", { name: text("en", key), exact: true });
+
+const nameField = (page) => page.getByLabel(text("en", "progress.name"));
 
 const saveFile = async (page) =>
   String((await download(await progressButton(page, "progress.save"))).data);
@@ -31,16 +34,43 @@ async function merge(page) {
 
 for (const { release, text: json } of recorded("progress-file.json")) {
   test(`a progress file saved by ${release} loads whole @smoke`, async ({ page, site }) => {
+    const { work, learner } = JSON.parse(json);
     await page.goto(site.url + PAGE);
     await loadFile(page, json);
+    if (learner) await expect(page.getByRole("heading", { name: learner })).toBeVisible();
     await expect(page.getByText(pattern("en", "progress.file.unknown"))).toHaveCount(0);
     await merge(page);
 
-    const { work } = JSON.parse(json);
     // The "verified" marks reset with each build.
     delete work.progress.build;
     delete work.progress.proved;
     expect(JSON.parse(await saveFile(page)).work).toMatchObject(work);
+  });
+}
+
+for (const { release, text: json } of recorded("learner.json")) {
+  test(`the name typed in ${release} goes into the next file @smoke`, async ({ page, site }) => {
+    const { storage, learner } = JSON.parse(json);
+    await restoreStorage({ page, site }, storage);
+    await page.goto(site.url + PAGE);
+    expect(JSON.parse(await saveFile(page)).learner).toBe(learner);
+    await expect(nameField(page)).toHaveValue(learner);
+  });
+}
+
+for (const { release, text: json } of recorded("frame-work.json")) {
+  const { path, storage, file } = JSON.parse(json);
+  test(`an exercise of embed.html solved in ${release} opens as solved`, async ({ page, site }) => {
+    await restoreStorage({ page, site }, storage);
+    await page.goto(site.url + path);
+    await expect(page.locator("klog-playground")).toHaveJSProperty("state", "solved");
+  });
+
+  test(`a file that embed.html saved in ${release} loads @smoke`, async ({ page, site }) => {
+    await page.goto(site.url + path);
+    await page.locator("footer input[type=file]")
+      .setInputFiles({ name: "work.json", mimeType: "text/plain", buffer: Buffer.from(file) });
+    await expect(page.locator("klog-playground")).toHaveJSProperty("state", "solved");
   });
 }
 
@@ -54,8 +84,30 @@ const OTHER_WORK = {
   "kaen-log /": JSON.stringify({ answers: { "primer#primer-closed-kitchen": 0 } }),
 };
 
+const LEARNER = "น้ำผึ้ง O'Neil";
+
 if (recording) {
-  // A file has the time and the build, so it is recorded once for each version of its format.
+  test("@record a learner's name", async ({ page, site }) => {
+    await page.goto(site.url + PAGE);
+    await progressButton(page, "progress.save");
+    await nameField(page).fill(LEARNER);
+    record("learner.json", toJSON({ storage: await storageOf(page), learner: LEARNER }));
+  });
+
+  test("@record an exercise solved in embed.html, and its file", async ({ page, site }) => {
+    const path = "embed.html#lang=en&controls=send&goal=expect+log-end%3D1";
+    await page.goto(site.url + path);
+    const { element, press } = playgroundOf(page.locator("klog-playground"));
+    await press("send");
+    await expect(element).toHaveJSProperty("state", "solved");
+    const file = String((await download(buttonOf(page, "progress.save"))).data);
+    const storage = await storageOf(page);
+    if (isNew("frame-work.json", storage, (older) => [JSON.parse(older).storage])) {
+      record("frame-work.json", toJSON({ path, storage, file }));
+    }
+  });
+
+  // A file has the time and the build, so it is recorded only if its version or its fields are new.
   test("@record a progress file with each kind of work", async ({ page, site }) => {
     test.slow();
     const storages = WORK.flatMap(recorded).map(({ text: json }) => JSON.parse(json))
@@ -75,9 +127,11 @@ if (recording) {
       await loadFile(page, file);
       await merge(page);
     }
+    await progressButton(page, "progress.save");
+    await nameField(page).fill(LEARNER);
     const json = await saveFile(page);
-    const versionOf = (file) => JSON.parse(file).version;
-    if (isNew("progress-file.json", versionOf(json), (older) => [versionOf(older)])) {
+    const formatOf = (file) => [JSON.parse(file).version, ...Object.keys(JSON.parse(file))];
+    if (isNew("progress-file.json", formatOf(json), (older) => [formatOf(older)])) {
       record("progress-file.json", json);
     }
   });

@@ -1,5 +1,5 @@
-// What a release stored in a learner's browser or put into a link still opens, and an author's
-// page for it still works. See site/docs/compatibility.md.
+// What a release stored in a learner's browser or put into a link still opens.
+// See site/docs/compatibility.md.
 
 import { expect } from "@playwright/test";
 
@@ -11,7 +11,7 @@ import { built, courseOf, marked, savedOf } from "../support/deploy.js";
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
 import { PARTS, cacheNames, footOf, isSaved, keptBytes, test } from "../support/offline.js";
-import { openLesson, openPlayground, playgroundOf } from "../support/playground.js";
+import { openLesson, openPlayground } from "../support/playground.js";
 import { recorded } from "../support/releases.js";
 import { runDemos } from "../support/use.js";
 
@@ -66,22 +66,6 @@ for (const { release, text: json } of recorded("route.json")) {
       if (await button("play.restore").isVisible()) await button("play.restore").click();
       await expect(element, name).toHaveJSProperty("state", "solved");
     }
-  });
-}
-
-for (const { release, text: html } of recorded("lesson.html")) {
-  test(`a lesson written for ${release} plays and can be solved @smoke`, async ({ page, site }) => {
-    const { element: steps } = await openLesson({ page, site }, html);
-    await steps.getByRole("button", { name: "Order again" }).click();
-    await expect.poll(() => steps.evaluate(({ result }) => result?.steps.map((s) => s.command)))
-      .toEqual(["producer till", "send tea --drop ack", "wait 30s", "resend"]);
-    const { element, status, press } = playgroundOf(page.locator("#exercise"));
-    await element.scrollIntoViewIfNeeded();
-    await press("wait");
-    await expect(status).toContainText("The log has tea only once.");
-    await press("retry");
-    await expect(element).toHaveJSProperty("state", "solved");
-    await expect(element.getByText("A retry looks like").filter({ visible: true })).toHaveCount(1);
   });
 }
 
@@ -140,81 +124,7 @@ for (const { release, text: json } of recorded("settings-links.json")) {
   });
 }
 
-for (const { release, text: html } of recorded("slides.html")) {
-  test(`a slide and a cluster lesson written for ${release} play`, async ({ page, site }) => {
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    const { element: slide } = await openLesson({ page, site }, html);
-    const shows = (words) =>
-      expect(slide.getByText(words).filter({ visible: true })).not.toHaveCount(0);
-    await slide.evaluate((host) => host.next());
-    await shows("The ack is lost.");
-    await page.keyboard.press("PageDown");
-    await shows("How many teas are in the log?");
-    await page.keyboard.press("PageDown");
-    await shows("A retry looks like a new order.");
-    expect(await slide.evaluate((host) => [host.next(), host.back()])).toEqual([false, true]);
-    await shows("The ack is lost.");
-    await slide.evaluate((host) => host.seek(0));
-    expect(await slide.evaluate((host) => host.back())).toBe(false);
-
-    const cluster = page.locator("#cluster");
-    await cluster.getByRole("button", { name: "Kill A" }).first().click();
-    await cluster.getByRole("button", { name: "Broker B", exact: true }).first().click();
-    await expect.poll(() => cluster.evaluate(({ result }) => result?.lesson))
-      .toMatchObject({ stepsFinished: 2, guesses: [{ step: 2, choice: 1, correct: true }] });
-  });
-}
-
-for (const { release, text: html } of recorded("slider.html")) {
-  test(`a slider written for ${release} plays its values`, async ({ page, site }) => {
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    const { element } = await openLesson({ page, site }, html);
-    const slider = element.getByRole("slider", { name: "Tea" });
-    const commands = () => element.evaluate(({ result }) => result?.steps.map((s) => s.command));
-    const visible = (words) => element.getByText(words).filter({ visible: true });
-    await expect(slider).toHaveAttribute("aria-valuetext", "2 cups");
-    await slider.press("ArrowRight");
-    await expect.poll(commands).toEqual(["producer till", "wait 4s",
-      "send tea1", "send tea2", "send tea3", "send tea4", "fetch 0"]);
-    await expect(visible("The log has 4 records.")).not.toHaveCount(0);
-    await slider.press("Home");
-    await expect.poll(commands).toEqual(["producer till", "wait 1s", "send tea1", "fetch 0"]);
-    await expect(visible("The log has one record.")).not.toHaveCount(0);
-  });
-}
-
-for (const { release, text: html } of recorded("evidence.html")) {
-  test(`a lesson written for ${release} shows its evidence`, async ({ page, site }) => {
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    const { element, t } = await openLesson({ page, site }, html);
-    await element.getByRole("slider", { name: t("player.clock") }).press("End");
-    for (const [tab, content] of Object.entries({
-      logs: "NotEnoughReplicasException",
-      groups: "Stable",
-      topics: "__consumer_offsets",
-      charts: t("evidence.chart.under-replicated"),
-    })) {
-      await element.getByRole("tab", { name: t(`evidence.tab.${tab}`) }).click();
-      await expect(element.getByRole("tabpanel")).toContainText(content);
-    }
-  });
-}
-
-test("the playground accepts every released control, view and preset", async ({ page, site }) => {
-  const lines = new Set(recorded("playground.txt").flatMap((file) => file.text.match(/.+/g)));
-  const all = (name) => [...lines].flatMap((line) => line.split(`${name}=`)[1] ?? []);
-  const { element } = await openLesson({ page, site }, `<klog-playground
-    controls="${all("controls")}" views="${all("views")}">send tea</klog-playground>`);
-  const errorsWith = (attributes) => element.evaluate(async (host, given) =>
-    (await Object.assign(host, given).run())?.errors.filter(({ code }) => code !== "expect"),
-  attributes);
-  expect(await errorsWith({})).toEqual([]);
-  for (const preset of all("preset")) {
-    expect.soft(await errorsWith({ preset, controls: "none", views: "none" }), preset).toEqual([]);
-  }
-});
-
-/** Lists that module for the service worker, as up to v5. marked() adds its size and hash. */
+/** Lists the engine's module for the service worker, as up to v5. marked() adds size and hash. */
 function withChaptersModuleSaved(build) {
   const { files } = courseOf(build);
   files.push([[...build.keys()].find((path) => path.startsWith("assets/klog.lzma."))]);

@@ -1,4 +1,4 @@
-// The records of the releases, one folder each in fixtures/. See scripts/compat/README.md.
+// What the releases stored, one folder each in fixtures/. See scripts/compat/README.md.
 
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
