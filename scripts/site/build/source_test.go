@@ -72,7 +72,7 @@ func TestTheSourceZipHasNoTestsAndNoSite(t *testing.T) {
 	}
 }
 
-// publicPackages lists the packages that site/docs/compatibility.md promises.
+// publicPackages lists the packages that a user's program can import.
 func publicPackages(t *testing.T) []string {
 	t.Helper()
 	libraries := runIn(t, "../../..", toolchain.WasmEnv, "go", "list", "-f",

@@ -23,11 +23,6 @@ const (
 	// indexFile lists the pages. Each h2 begins a section, and each list item under it begins with
 	// a link to a page.
 	indexFile = Dir + "/README.md"
-
-	// olderReleasesFile is the only page outside Dir. It is kept with the records that it
-	// describes, and is published because a reader of the site may have no checkout.
-	olderReleasesFile = "scripts/compat/testdata/README.md"
-	olderReleasesName = "older-releases"
 )
 
 // Manual is all of the manual's pages.
@@ -53,9 +48,6 @@ func Load(repo fs.FS, errs *source.Errors) *Manual {
 	files, _ := fs.Glob(repo, Dir+"/*.md") // fails only for a malformed pattern
 	if len(files) == 0 {
 		return nil
-	}
-	if _, err := fs.Stat(repo, olderReleasesFile); err == nil {
-		files = append(files, olderReleasesFile)
 	}
 	m := &Manual{Pages: map[string]*Page{}}
 	links := newResolver(repo, errs)
@@ -125,16 +117,13 @@ func leadingLink(item ast.Node) *ast.Link {
 
 // isPage reports whether a file is published as a page of the manual.
 func isPage(file string) bool {
-	return file == olderReleasesFile || path.Dir(file) == Dir && path.Ext(file) == ".md"
+	return path.Dir(file) == Dir && path.Ext(file) == ".md"
 }
 
 // nameOf returns the name that a page has on the site.
 func nameOf(file string) string {
-	switch file {
-	case indexFile:
+	if file == indexFile {
 		return IndexName
-	case olderReleasesFile:
-		return olderReleasesName
 	}
 	return strings.TrimSuffix(path.Base(file), ".md")
 }

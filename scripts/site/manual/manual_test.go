@@ -125,25 +125,6 @@ func TestAPageMustBeInTheIndex(t *testing.T) {
 	}
 }
 
-func TestTheNotesOfOlderReleasesArePublishedFromBesideTheirRecords(t *testing.T) {
-	const index = "# Manual\n\nAll.\n\n## Notes\n\n- [Old](../../" + olderReleasesFile + "#one)\n" +
-		"- [Older](../../" + olderReleasesFile + ")\n"
-	const notes = "# Older\n\n[Back](../../../site/docs/README.md#notes)\n\n## One\n"
-	var errs source.Errors
-	m := Load(fstest.MapFS{indexFile: {Data: []byte(index)},
-		olderReleasesFile: {Data: []byte(notes)}}, &errs)
-	if err := errs.Err(); err != nil {
-		t.Fatal(err)
-	}
-	if got := m.Sections[0].Entries[0].Href; got != "older-releases.html#one" {
-		t.Errorf("the link to the notes leads to %s", got)
-	}
-	back := leadingLink(m.Pages["older-releases"].Root.FirstChild().NextSibling())
-	if got := string(back.Destination); got != "index.html#notes" {
-		t.Errorf("the link from the notes leads to %s", got)
-	}
-}
-
 func TestTheLinksOfEveryREADMEWork(t *testing.T) {
 	root, err := tree.Root()
 	if err != nil {

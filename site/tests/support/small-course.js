@@ -42,8 +42,7 @@ export function makeSmallCourse(root) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     return join(root, path);
   };
-  const linked = ["go.mod", "go.sum", "LICENSE", "package.json", "engine", "wasm",
-    ...allBut("scripts", "compat")]; // compat has a page of the real manual
+  const linked = ["go.mod", "go.sum", "LICENSE", "package.json", "engine", "wasm", "scripts"];
   for (const path of linked) symlinkSync(join(repository, path), inRoot(path));
   const copied = [...allBut("site", "content", "docs", "node_modules", "tests", "test-results"),
     ...SHARED_CONTENT.map((name) => `site/content/${name}`)];

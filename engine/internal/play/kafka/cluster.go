@@ -27,7 +27,7 @@
 //     for it.
 //
 // Timers that are due together fire in the order in which they were set. So setting a timer at
-// another point can change a released transcript.
+// another point can change a transcript.
 package kafka
 
 import (
