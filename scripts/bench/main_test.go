@@ -23,8 +23,6 @@ func TestARegressionStandsOutFromAnOpenGoal(t *testing.T) {
 		"a known miss":         {row{Values: one(202), Released: one(202), Goal: 150}, goalOpen},
 		"a miss that grows":    {row{Values: one(230), Released: one(202), Goal: 150}, regression},
 		"growing up to a goal": {row{Values: one(20), Released: one(16), Goal: 20}, onTarget},
-		"faster, as planned":   {row{Values: one(6), Released: one(10), RatioGoal: 0.6}, onTarget},
-		"not fast enough":      {row{Values: one(7), Released: one(10), RatioGoal: 0.6}, goalOpen},
 	} {
 		if got := c.row.verdict(); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)

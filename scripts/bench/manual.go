@@ -55,21 +55,17 @@ func manualTable(rows []row, conditions string) string {
 	return text
 }
 
-// manualResult writes the median, and its ratio to the baseline or to what its goal refers to.
+// manualResult writes the median, and its ratio to the baseline.
 func (r row) manualResult() string {
 	text := r.quantity(median(r.Values))
-	switch {
-	case r.Baseline != nil:
+	if r.Baseline != nil {
 		text += ", " + number(median(ratios(r.Values, r.Baseline.Values))) + "× " + r.Baseline.Name
-	case r.RatioGoal > 0 && r.Released != nil:
-		text += ", " + number(median(ratios(r.Values, r.Released))) + "× the last release"
 	}
 	return text
 }
 
 func (r row) manualGoal() string {
 	text, isMet := r.goal()
-	text = strings.Replace(text, lastRelease, "the last release", 1)
 	if text != "" && !isMet {
 		text += " (**missed**)"
 	}

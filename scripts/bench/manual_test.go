@@ -14,7 +14,7 @@ func TestTheManualsTableHasOnlyHeadlinesAndShowsAMissedGoal(t *testing.T) {
 		{What: "the saved course", Unit: "kB", Values: one(9200.3), Goal: 9200},
 		{What: "an element's entry script, gzip", Unit: "kB", Values: one(21), Goal: 22},
 		{What: "the slowest solution in Chromium (`outbox`)", Unit: "ms", Values: one(8),
-			Released: one(10), RatioGoal: 0.7},
+			Released: one(10)},
 		serveRow("reading 1 GiB", "ms", [][]float64{{4}, {6}, {1}}), // also a regression
 		{What: "no headline", Values: one(1)},
 	}, "today, here")
@@ -22,7 +22,7 @@ func TestTheManualsTableHasOnlyHeadlinesAndShowsAMissedGoal(t *testing.T) {
 		"Measured in one run: today, here.\n",
 		"| 9200 kB | 9200 kB (**missed**) |\n",
 		"| 21 kB | 22 kB |\n",
-		"| 8 ms, 0.8× the last release | 0.7× the last release (**missed**) |\n",
+		"| 8 ms |  |\n",
 		"| 6 ms, 1.5× Kafka |  |\n",
 		"at the first ack | not measured |  |\n",
 	} {

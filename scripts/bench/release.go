@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-const lastRelease = "a394358d"
+const lastRelease = "7dfdc0d0"
 
 // release is the commit that this tree is compared with. The flag -against changes it.
 var release = lastRelease

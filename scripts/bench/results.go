@@ -20,9 +20,8 @@ type row struct {
 	Values     []float64 // a cost, in each round
 	Released   []float64 // the last release's in the same run; nil if it could not be measured
 
-	// A row has at most one goal. Without any, its only target is the tolerance.
-	Goal      float64 // the upper limit of the median; 0 for none
-	RatioGoal float64 // the upper limit of the ratio to the last release; 0 for none
+	// Goal is the upper limit of the median, or 0. Without one, the only target is the tolerance.
+	Goal float64
 
 	Baseline *baseline
 }
@@ -63,11 +62,8 @@ func ratioText(each []float64) string {
 
 // goal describes the row's goal, and reports whether it is met. The text is "" if there is none.
 func (r row) goal() (text string, isMet bool) {
-	switch {
-	case r.Goal > 0:
+	if r.Goal > 0 {
 		return r.quantity(r.Goal), median(r.Values) <= r.Goal
-	case r.RatioGoal > 0 && r.Released != nil && release == lastRelease:
-		return number(r.RatioGoal) + "× " + release, median(ratios(r.Values, r.Released)) <= r.RatioGoal
 	}
 	return "", false
 }

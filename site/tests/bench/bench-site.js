@@ -19,8 +19,7 @@ import { unaskedBytes } from "./weight.js";
 
 /**
  * As in scripts/bench/results.go.
- * @typedef {{ what: string, unit: string, values: number[], goal?: number,
- *   ratioGoal?: number }} Row
+ * @typedef {{ what: string, unit: string, values: number[], goal?: number }} Row
  */
 
 const ROUNDS = 15;
@@ -70,18 +69,15 @@ async function firstRun() {
 /** @returns {Promise<Row[]>} */
 async function quote() {
   const rounds = await repeat(SLOW_ROUNDS, () => firstRuns(browser, site));
-  const ofDemo = { what: "all that `<klog-demo>` downloads for its first Run, gzip", unit: "kB",
-    values: rounds.map(({ demo }) => demo.kB) };
-  const both = rounds.flatMap(({ demo, quote }) => quote ? { demo, quote } : []);
-  if (both.length === 0) return [ofDemo]; // a release from before quotes
   return [
     { what: "all that a quote downloads for its first Run, gzip", unit: "kB", goal: 1250,
-      values: both.map(({ quote }) => quote.kB) },
-    ofDemo,
+      values: rounds.map(({ quote }) => quote.kB) },
+    { what: "all that `<klog-demo>` downloads for its first Run, gzip", unit: "kB",
+      values: rounds.map(({ demo }) => demo.kB) },
     { what: "slow network: from a quote's Run to its verdict", unit: "ms",
-      values: both.map(({ quote }) => quote.ms) },
+      values: rounds.map(({ quote }) => quote.ms) },
     { what: "that wait, as a share of the wait for `<klog-demo>`", unit: "%", goal: 55,
-      values: both.map(({ demo, quote }) => 100 * quote.ms / demo.ms) },
+      values: rounds.map(({ demo, quote }) => 100 * quote.ms / demo.ms) },
   ];
 }
 

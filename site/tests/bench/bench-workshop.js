@@ -45,7 +45,7 @@ async function timeVerdict({ editor, button }, program) {
 }
 
 /** Finds the slowest level for one kind of program, and measures that one again. */
-async function slowest(noun, programOf, rounds, ratioGoal) {
+async function slowest(noun, programOf, rounds) {
   const time = (name) =>
     inLevel(name, (level, start) => timeVerdict(level, programOf(name, start)));
   const timed = [];
@@ -53,7 +53,7 @@ async function slowest(noun, programOf, rounds, ratioGoal) {
   const [{ name }] = timed.sort((a, b) => b.ms - a.ms);
   const values = [];
   while (values.length < rounds) values.push(await time(name));
-  return { what: `the slowest ${noun} in Chromium (\`${name}\`)`, unit: "ms", values, ratioGoal };
+  return { what: `the slowest ${noun} in Chromium (\`${name}\`)`, unit: "ms", values };
 }
 
 /** Returns the time from each key to its frame, for the keys that are typed during a search. */
@@ -85,8 +85,8 @@ async function typing() {
 console.log(JSON.stringify([
   await slowest("starting program", (_, start) => start, RECORDED_ROUNDS),
   // The page has no recording of this one.
-  await slowest("starting program with a comment added", (_, start) => `${start}#\n`, ROUNDS, 0.6),
-  await slowest("solution", solutionOf, ROUNDS, 0.7),
+  await slowest("starting program with a comment added", (_, start) => `${start}#\n`, ROUNDS),
+  await slowest("solution", solutionOf, ROUNDS),
   await typing(),
 ]));
 await site.close();

@@ -46,8 +46,7 @@ export async function firstEvidence(browser, url) {
 export async function replayTimes(page) {
   const button = (/** @type {string} */ key) =>
     page.getByRole("button", { name: text("en", key), exact: true });
-  // The last release, which is measured too, calls it Replay.
-  const testFix = button("incident.test").or(button("incident.replay"));
+  const testFix = button("incident.test");
   await testFix.waitFor();
   const times = [];
   for (const change of await page.locator(".changes select").all()) {

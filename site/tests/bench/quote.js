@@ -13,8 +13,7 @@ const MARKUP = {
 };
 
 /**
- * Returns what the page downloads, and the time from the press to the verdict. It returns null if
- * the site does not have the element.
+ * Returns what the page downloads, and the time from the press to the verdict.
  * @param {Browser} browser
  * @param {Site} site
  * @param {keyof typeof MARKUP} tag
@@ -23,12 +22,10 @@ async function firstRun(browser, site, tag) {
   const path = `lesson/${tag}.html`;
   put(site, path, pageOf({ tags: MARKUP[tag], lang: "th" }));
   const proxy = await slowProxy(site.url);
-  const ms = await withColdPage(browser, proxy.url + path, async (page) => {
-    const run = page.locator(`${tag} [part=run]`);
-    return await run.count() > 0 ? timeClick(run) : null;
-  });
+  const ms = await withColdPage(browser, proxy.url + path,
+    (page) => timeClick(page.locator(`${tag} [part=run]`)));
   proxy.close();
-  return ms === null ? null : { ms, kB: proxy.sentBytes() / 1000 };
+  return { ms, kB: proxy.sentBytes() / 1000 };
 }
 
 /**
@@ -38,6 +35,5 @@ async function firstRun(browser, site, tag) {
 export async function firstRuns(browser, site) {
   const quote = await firstRun(browser, site, "klog-quote");
   const demo = await firstRun(browser, site, "klog-demo");
-  if (!demo) throw new Error("the site has no <klog-demo>");
   return { quote, demo };
 }
