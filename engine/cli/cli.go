@@ -22,7 +22,7 @@ import (
 )
 
 // Version is klog's own version, in "klog version" and in JavaScript.
-const Version = "1.1.0"
+const Version = "2.0.0"
 
 // The exit statuses.
 const (
