@@ -59,11 +59,12 @@ var layers = []string{
 	"internal/server/replica internal/server/delay internal/server/group",
 	"partition codec",
 	"internal/storage/txnindex",
-	"segment internal/storage/cleaner internal/storage/resync internal/storage/atomicfile",
+	"segment internal/storage/cleaner",
+	"internal/storage/resync internal/storage/atomicfile",
 	"internal/format/request internal/text/narration internal/text/errtext internal/fault",
 	"wire producer internal/format/kafkafmt internal/format/layout internal/storage/logtest",
 	"batch vfs/vfstest internal/text/jsonenc",
-	"vfs internal/text/option",
+	"vfs internal/text/option internal/text/repairhint",
 	"kerr trace crashfs internal/storage/oserr internal/text/textfmt",
 }
 

@@ -92,7 +92,10 @@ func TestIntactBatchesAfterDamage(t *testing.T) {
 	play(t, oneLog(lt.Overwrite(lt.Log(0, 40), 512, make([]byte, 512))),
 		fails("verify p", "pos 1130, batches 30, first offset 30, last offset 119",
 			"faults 1, unreadable bytes 690"),
-		ok("recover p --dry-run", "batches 4,", "damage 30;", "from byte 1130, offsets 30..119"),
+		fails("recover p --dry-run", "batches 4,", "damage 30;", "from byte 1130, offsets 30..119",
+			"would be cut only with --force"),
+		fails("recover p", "at byte 440: intact batches follow", "klog recover p --salvage NEW",
+			"klog recover p --force", "!dropped"),
 		ok("recover p --salvage new --dry-run", "would be written"),
 		ok("recover p --salvage new", "first offset 12, last offset 29", "lost offsets 18"),
 		ok("verify new", "batches 34,"), fails("recover p --salvage new", "already exists"))
@@ -100,11 +103,12 @@ func TestIntactBatchesAfterDamage(t *testing.T) {
 		fails("verify p", "found 1 fault:", "batches 18,"))
 	raised := lt.Overwrite(lt.Log(0, 20), 109, int64(65539))
 	play(t, oneLog(raised), fails("verify p", "at byte 109: suspect", "found 1 fault:"),
-		ok("recover p", "kept 109", "damage 18;"))
+		fails("recover p"), ok("recover p --force", "kept 109", "damage 18;"))
 	play(t, files{"copy": raised[109:]}, fails("verify copy", "at byte 0: suspect", "found 1 fault:"))
 	play(t, files{"p/#0.log": lt.Overwrite(lt.Log(0, 3), 200, true), "p/#9.log": lt.Log(9, 2),
 		"p/#9.snapshot": lt.Snapshot()}, fails("verify p"), ok("recover p", "not checked 1"),
-		ok("recover p/#0.log", "!set aside"), ok("verify p", "missing offsets 3..8"))
+		fails("recover p/#0.log"), ok("recover p/#0.log --force", "!set aside"),
+		ok("verify p", "missing offsets 3..8"))
 }
 
 func TestRecoverRefusesWhatIsNotATornLog(t *testing.T) {

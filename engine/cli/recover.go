@@ -6,6 +6,7 @@ import (
 
 	"kaenlog/engine/inspect"
 	"kaenlog/engine/internal/cliargs"
+	"kaenlog/engine/internal/text/repairhint"
 	"kaenlog/engine/segment"
 )
 
@@ -25,34 +26,48 @@ func (env Env) recover(w cliargs.Args, out *report) string {
 	if dir, ok := w.Value("salvage"); ok {
 		return env.salvage(t, dir, w, out)
 	}
-	dry := w.On("dry-run")
-	r, err := inspect.Repair(t, inspect.RepairOptions{DryRun: dry, Force: w.On("force"),
-		Gap: out.Gap, Partition: true, Details: out})
-	hint := ""
-	switch {
-	case err == nil:
-		out.repaired(&r, dry, r.File != t.Label)
-	case errors.Is(err, inspect.ErrNotALog), errors.Is(err, segment.ErrOldFormat):
-		hint = "; nothing was changed (use --force to truncate it anyway)"
-		if r.Behind.Batches > 0 && !r.KRaft {
-			hint = "; nothing was changed (use --salvage DIR to copy the intact batches, " +
-				"or --force to truncate it anyway)"
-		}
-	case t.Label == "-" && errors.Is(err, fs.ErrNotExist):
-		hint = "; recover cannot read standard input"
+	dry, force := w.On("dry-run"), w.On("force")
+	r, err := inspect.Repair(t, inspect.RepairOptions{DryRun: dry, Force: force,
+		CutIntactBatches: force, Gap: out.Gap, Partition: true, Details: out})
+	refused := errors.Is(err, segment.ErrIntactBatches)
+	if err == nil || dry && refused {
+		out.repaired(&r, dry, r.File != t.Label, refused)
 	}
-	return describe(t, err) + hint
+	return describe(t, err) + hintAfter(err, t.Label, &r)
 }
 
-func (r *report) repaired(p *inspect.RepairReport, dry, wholePartition bool) {
+// hintAfter says what the user can do after the repair of target has returned err, or "".
+func hintAfter(err error, target string, r *inspect.RepairReport) string {
+	notALog := errors.Is(err, inspect.ErrNotALog) || errors.Is(err, segment.ErrOldFormat)
+	switch {
+	case errors.Is(err, segment.ErrIntactBatches):
+		return "; " + repairhint.SalvageOrCut(target)
+	case errors.Is(err, inspect.ErrOutcome):
+		return " (use --salvage DIR, which writes a lost ABORT marker again if it can, " +
+			"or --force to truncate it anyway)"
+	case notALog && r.Behind.Batches > 0 && !r.KRaft:
+		return "; nothing was changed; its intact batches would be lost: " +
+			repairhint.SalvageOrCut(target)
+	case notALog:
+		return "; nothing was changed (use --force to truncate it anyway)"
+	case target == "-" && errors.Is(err, fs.ErrNotExist):
+		return "; recover cannot read standard input"
+	}
+	return ""
+}
+
+func (r *report) repaired(p *inspect.RepairReport, dry, wholePartition, needsForce bool) {
 	r.told(&recovered, p.File, p.Batches, p.Kept, p.Dropped, p.NextOffset, p.Good, p.Older, p.Later)
 	would := ""
 	if dry {
 		would = "would be "
 	}
-	if p.Dropped == 0 {
+	switch {
+	case p.Dropped == 0:
 		r.field("result", "; ", "nothing to cut")
-	} else {
+	case needsForce:
+		r.field("result", "; ", "would be cut only with --force")
+	default:
 		r.field("result", "; ", would+"cut")
 	}
 	if p.Cut != "" {
@@ -69,9 +84,6 @@ func (r *report) repaired(p *inspect.RepairReport, dry, wholePartition bool) {
 		r.number("behindPos", "\n  intact after the damage: from byte ", p.Behind.Pos)
 		r.number("behindFirstOffset", ", offsets ", p.Behind.FirstOffset)
 		r.number("behindLastOffset", "..", p.Behind.LastOffset)
-		if dry && !r.json && !p.KRaft {
-			r.say("; use --salvage DIR to keep them")
-		}
 	}
 	if p.Misplaced > 0 {
 		r.number("misplacedBehind", "\n  batches after the damage with a valid CRC but out of order: ",
@@ -102,6 +114,9 @@ func (env Env) salvage(t *inspect.Target, dir string, w cliargs.Args, out *repor
 	r, err := inspect.Salvage(t, dst, o, out)
 	if err != nil {
 		text, _ := retold(dst.Label, dst.Name, err)
+		if errors.Is(err, inspect.ErrOutcome) {
+			text += " (add --force to accept the outcomes on the transaction lines)"
+		}
 		return describe(t, errors.New(text))
 	}
 	result := "would be written"

@@ -39,7 +39,7 @@ var tools = []demo.Spec{
 			{Name: "dry-run", JSON: "dryRun", Kind: demo.KindBool,
 				Help: "report what would happen, and change nothing"},
 			{Name: "force", JSON: "force", Kind: demo.KindBool,
-				Help: "proceed even if the file does not look like a torn log segment"},
+				Help: "accept losing intact batches, or changing a transaction's outcome"},
 			{Name: "salvage", JSON: "salvage", Kind: demo.KindPath,
 				Help: "copy all intact batches to this new directory instead of truncating"}}},
 }
@@ -53,9 +53,9 @@ read is reported. Records are decoded if their batch decompresses to at most 16 
 // toolNotes end the tools' help, in their order.
 var toolNotes = []string{checkNote, checkNote,
 	`PATH is a segment file, or a partition directory to recover its last segment.
-Everything from the first bad batch on, including intact batches, is moved to NAME.cut,
-so try --dry-run first. Damaged indexes are rebuilt; for a directory, that includes those
-of older segments. Stop the broker first: recover refuses a partition that is in use.
+A damaged tail is moved to NAME.cut. If intact batches follow the damage, or the file does
+not look like a log, only --force cuts it. Damaged indexes are rebuilt; for a directory,
+that includes those of older segments. recover refuses a partition that a broker is using.
 `}
 
 func takesManyPaths(spec demo.Spec) bool { return spec.Name == "dump" || spec.Name == "verify" }

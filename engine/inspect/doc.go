@@ -4,7 +4,7 @@
 //
 //	Walk        reports a file or a partition directory to a Visitor; dump and verify use it
 //	ListRoot    lists the partitions and files of a data root
-//	Repair      truncates one segment at its first damage, in place, and saves the tail
+//	Repair      truncates one segment's damaged tail, in place, and saves that tail
 //	Salvage     copies all intact batches to a new directory
 //
 // A file's name selects its format. A file that is named directly and has an unknown name is

@@ -294,7 +294,7 @@ func opensIfClean(t *testing.T, files map[string][]byte, seen *found) {
 // cutsTheSame holds the segment's own recovery to the report of a dry one.
 func cutsTheSame(t *testing.T, files map[string][]byte, log string, r inspect.Report) {
 	fsys := filesOf(t, files)
-	l, err := segment.Open(fsys, dir, segment.Config{}, nil)
+	l, err := segment.Open(fsys, dir, segment.Config{CutIntactBatches: true}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

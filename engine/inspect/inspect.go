@@ -21,6 +21,11 @@ var (
 	// ErrNotALog: the file is not a torn log, so nothing was changed. The message says why.
 	ErrNotALog = kerr.New(kerr.KafkaStorageError, "not a log segment with a torn tail")
 
+	// ErrOutcome: a COMMIT or ABORT marker may be lost, so read_committed consumers could get other
+	// records after the repair than before. Nothing was changed.
+	ErrOutcome = kerr.New(kerr.KafkaStorageError,
+		"a transaction's outcome could change, because its marker may be lost; nothing was changed")
+
 	// ErrChanged: the file grew or shrank between being scanned and being cut. Nothing was
 	// cut; somebody else writes to it.
 	ErrChanged = kerr.New(kerr.KafkaStorageError, "the file changed while it was being read")

@@ -2,7 +2,9 @@ package inspect
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"io"
 	"slices"
 
 	"kaenlog/engine/batch"
@@ -31,6 +33,10 @@ type RepairOptions struct {
 	DryRun bool // only report; takes no lock
 	Force  bool // cut a file even if it is not a torn log; never overrides a lock
 
+	// CutIntactBatches cuts although intact batches follow the damage: see segment.CheckCut. It
+	// also accepts that a later segment's marker then gives a transaction another outcome.
+	CutIntactBatches bool
+
 	// Gap, if set, is called for each hole in the offsets that are kept.
 	Gap func(file string, pos, first, last int64)
 
@@ -57,7 +63,7 @@ type RepairReport struct {
 	SetAside      []string // labels of producer snapshots, before .cut was added
 }
 
-// Recover is Repair without Force.
+// Recover is Repair with its default options.
 func Recover(t *Target, dry bool, gap func(file string, pos, first, last int64)) (Report, error) {
 	r, err := Repair(t, RepairOptions{DryRun: dry, Gap: gap})
 	return r.Report, err
@@ -71,11 +77,13 @@ func Recover(t *Target, dry bool, gap func(file string, pos, first, last int64))
 // Durability: the tail is durable before the log is cut, and all changes are on success. After
 // a crash or an error, calling it again makes the directory consistent.
 // Errors: vfs.ErrInUse if a lock is taken; without Force, ErrNotALog, and segment.ErrOldFormat if
-// valid messages of magic 0 or 1 would be cut; ErrNotAFile, ErrNoSegment, ErrChanged,
-// ErrInterrupted, the file system's. The log was not cut unless the message says so.
+// valid messages of magic 0 or 1 would be cut; without CutIntactBatches, segment.ErrIntactBatches
+// and ErrOutcome; ErrNotAFile, ErrNoSegment, ErrChanged, ErrInterrupted, the file system's. The log
+// was not cut unless the message says so.
 // Source: LogSegment.recover, 4.1.0.
 //
-// Differs from Kafka: the tail is saved, and later segments are never deleted.
+// Differs from Kafka: the tail is saved, intact batches are not cut, and later segments are never
+// deleted.
 func Repair(t *Target, o RepairOptions) (RepairReport, error) {
 	l, unlock, err := t.lockSegments(o.DryRun)
 	if err != nil {
@@ -97,11 +105,14 @@ func Repair(t *Target, o RepairOptions) (RepairReport, error) {
 	if err == nil && p.KRaft && p.Behind.Batches > 0 && !o.Force {
 		err = labelled(errMetadataLog, f.Label)
 	}
+	if err == nil && p.Dropped > 0 && !o.CutIntactBatches {
+		err = p.checkCut()
+	}
 	if err == nil && !o.DryRun && (p.Dropped > 0 || len(p.Rebuilt)+len(p.SetAside) > 0) {
 		err = t.guarded(p.apply)
 	}
 	// Even after an error, because a repeated repair cannot see the markers that were cut.
-	if o.Details != nil && p.txns != nil && (err == nil || p.Cut != "") {
+	if o.Details != nil && p.txns != nil && (err == nil || p.Cut != "" || errors.Is(err, ErrOutcome)) {
 		p.txns.report(o.Details)
 	}
 	return p.RepairReport, err
@@ -255,6 +266,23 @@ func (p *repair) refusal(r *reader) *kerr.Error {
 	start := r.find.Peek(0)
 	return ErrNotALog.WithMsg(fmt.Sprintf("not a log segment: it starts with %q, not with a batch",
 		start[:min(len(start), 8)]))
+}
+
+// checkCut returns what the cut would lose besides the damaged bytes, or nil.
+func (p *repair) checkCut() error {
+	f := p.cut.f
+	err := p.t.read(f, func(log *io.SectionReader) error {
+		return segment.CheckCut(log, p.Kept+p.Dropped, p.Kept)
+	})
+	switch {
+	case errors.Is(err, segment.ErrIntactBatches):
+		return segment.ErrIntactBatches.In(f.Label, p.Kept)
+	case err != nil:
+		return doing("reading ", f, err)
+	case p.txns != nil && p.txns.redecides():
+		return labelled(ErrOutcome, f.Label)
+	}
+	return nil
 }
 
 func (p *repair) apply(interrupted func() bool) (err error) {

@@ -10,9 +10,11 @@ import (
 	"kaenlog/engine/vfs"
 )
 
+// recoverAt cuts by Kafka's rule. cutrule_test.go has the default one.
 func recoverAt(fsys vfs.FS, target string, dry bool) (inspect.Report, error) {
 	at := &inspect.Target{FS: fsys, Name: target, Label: target}
-	return inspect.Recover(at, dry, func(string, int64, int64, int64) {})
+	r, err := inspect.Repair(at, inspect.RepairOptions{DryRun: dry, CutIntactBatches: true})
+	return r.Report, err
 }
 
 func TestEveryCutIsRecoveredToABatchsEdgeAndTheTailIsKept(t *testing.T) {
@@ -176,7 +178,7 @@ func (f *callsFile) Truncate(n int64) error {
 }
 
 func TestTheTailIsDurableBeforeTheLogIsCut(t *testing.T) {
-	steps := []string{"append " + name + ".cut", "sync " + name + ".cut", "syncdir " + dir,
+	steps := []string{"append " + name + ".cut.tmp", "sync " + name + ".cut.tmp", "syncdir " + dir,
 		"truncate " + name, "sync " + name}
 	torn := append(kafka(t), "torn"...)
 	for i := 0; i <= len(steps); i++ {
@@ -217,7 +219,8 @@ func TestWhatIsCutIsCounted(t *testing.T) {
 			stamped(unhex(t, hx1), 4+base))
 	}
 	for _, dry := range []bool{true, false} {
-		r, err := inspect.Recover(&inspect.Target{FS: fsys, Name: name, Label: name}, dry, nil)
+		r, err := inspect.Repair(&inspect.Target{FS: fsys, Name: name, Label: name},
+			inspect.RepairOptions{DryRun: dry, CutIntactBatches: true})
 		if err != nil || r.Batches != 1 || r.Good != 1 || r.Later != 2 {
 			t.Errorf("%+v, %v", r, err)
 		}

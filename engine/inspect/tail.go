@@ -2,12 +2,14 @@ package inspect
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
 	"io/fs"
 	"path"
 	"strconv"
 
+	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/vfs"
 )
 
@@ -100,14 +102,18 @@ func (t *Target) setAside(f *File) error {
 	return t.FS.Rename(f.name, f.name+suffix)
 }
 
-// keep copies the tail into a new file, makes it durable, its name too, and gives what its name
-// has behind the log's.
+// keep copies the tail into a new file, makes that durable, and returns the suffix of its name. The
+// file gets its name only when it is complete, so that an undo never restores a part of the tail.
 func (t *Target) keep(log vfs.File, f *File, from int64,
 	interrupted func() bool) (suffix string, err error) {
 	if suffix, err = t.freeSuffix(f); err != nil {
 		return "", err
 	}
-	kept, err := t.FS.CreateLike(f.name+suffix, f.name)
+	temp := f.name + cutSuffix + atomicfile.TempSuffix
+	if err := t.FS.Remove(temp); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return "", err
+	}
+	kept, err := t.FS.CreateLike(temp, f.name)
 	if err != nil {
 		return "", err
 	}
@@ -116,14 +122,16 @@ func (t *Target) keep(log vfs.File, f *File, from int64,
 	if err == nil {
 		err = kept.Sync()
 	}
-	if cerr := kept.Close(); err == nil {
-		err = cerr
-	}
-	if err == nil && t.FS.Durable() {
-		err = t.FS.SyncDir(path.Dir(f.name))
+	err = cmp.Or(err, kept.Close())
+	if err == nil {
+		err = t.FS.Rename(temp, f.name+suffix)
 	}
 	if err != nil {
-		t.FS.Remove(f.name + suffix) // made here, half made, and the log still has it all
+		t.FS.Remove(temp) // the log still has it all
+		return "", err
+	}
+	if err := t.FS.SyncDir(path.Dir(f.name)); err != nil {
+		t.FS.Remove(f.name + suffix)
 		return "", err
 	}
 	return suffix, nil

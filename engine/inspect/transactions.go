@@ -3,6 +3,7 @@ package inspect
 import (
 	"container/list"
 	"math"
+	"slices"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/kafkafmt"
@@ -176,6 +177,12 @@ func (t *transactions) endLog() {
 	for t.byAge.Len() > 0 {
 		t.end(t.byAge.Front().Value.(*transaction).producer, fateOpen, false)
 	}
+}
+
+// redecides reports whether a later marker decides records that have lost their own. Otherwise
+// such records are open, as after any crash, and their coordinator writes the marker again.
+func (t *transactions) redecides() bool {
+	return slices.ContainsFunc(t.changes, func(c fateChange) bool { return c.now != fateOpen })
 }
 
 func (t *transactions) report(v DetailVisitor) {

@@ -90,12 +90,12 @@ func abortEntries(t *testing.T, fsys vfs.FS, target string) string {
 	return v.String()
 }
 
-// repairAll repairs as the command line does, and returns the changes of fate.
+// repairAll repairs as klog recover --force does, and returns the changes of fate.
 func repairAll(t *testing.T, fsys vfs.FS, target string) string {
 	t.Helper()
 	v := &details{kind: "transaction"}
 	_, err := inspect.Repair(&inspect.Target{FS: fsys, Name: target, Label: target},
-		inspect.RepairOptions{Partition: true, Details: v})
+		inspect.RepairOptions{Partition: true, CutIntactBatches: true, Details: v})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,7 @@ import (
 	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
 	"kaenlog/scripts/testtier"
@@ -149,8 +150,9 @@ func TestAPowerCutKeepsAPrefixWithAllThatWasSynced(t *testing.T) {
 }
 
 func TestAStartCutsASegmentThatLostItsFirstBytesButNotAMisnamedOne(t *testing.T) {
-	open := func(log []byte) error {
-		cfg := Config{FS: vfstest.Memory(), Dir: "data", NowMs: func() int64 { return logtest.Time }}
+	open := func(log []byte, settings ...string) error {
+		cfg := configured(t, settings...)
+		cfg.FS, cfg.Dir, cfg.NowMs = vfstest.Memory(), "data", func() int64 { return logtest.Time }
 		err := errors.Join(cfg.FS.MkdirAll("data/t-0"),
 			atomicfile.Write(cfg.FS, "data/t-0/00000000000000000006.log", log))
 		if err != nil {
@@ -162,8 +164,11 @@ func TestAStartCutsASegmentThatLostItsFirstBytesButNotAMisnamedOne(t *testing.T)
 	for lost := 9; lost <= batch.HeaderSize; lost++ {
 		log := logtest.Log(6, 3)
 		clear(log[:lost])
-		if err := open(log); err != nil {
+		if err := errors.Join(open(log[:100]), open(log, "flush.ms=1000")); err != nil {
 			t.Errorf("%d bytes lost: %v", lost, err)
+		}
+		if err := open(log); !errors.Is(err, segment.ErrIntactBatches) {
+			t.Errorf("%d bytes lost before intact batches: %v", lost, err)
 		}
 	}
 	if err := open(logtest.Log(0, 3)); !errors.Is(err, inspect.ErrNotALog) {

@@ -111,7 +111,7 @@ func TestAFullDiskStopsTheStartOnlyToSaveIntactBatches(t *testing.T) {
 		"a torn batch":            {logtest.Log(0, 3)[:300], nil, 218},
 		"a batch behind a damage": {damaged, syscall.ENOSPC, 327},
 	} {
-		f := start(t, Config{})
+		f := start(t, configured(t, "flush.ms=1000")) // by default, it never cuts intact batches
 		var fsys vfs.FS
 		f.disk, fsys = diskWith(t, map[string][]byte{"t-0/" + firstSegment: c.log})
 		if err := vfs.MkdirAllSync(fsys, "data/t-0"); err != nil {

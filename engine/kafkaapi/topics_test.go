@@ -101,7 +101,7 @@ func TestOpenRecoversPartitionsAndIgnoresOtherFiles(t *testing.T) {
 	log[200] ^= 1
 	disk, fsys := diskWith(t, map[string][]byte{"t-0/" + firstSegment: log, "notes-0": nil,
 		"backup-2024/notes": nil, "t-01/" + firstSegment: nil})
-	f := start(t, Config{})
+	f := start(t, configured(t, "flush.ms=1000")) // by default, it never cuts intact batches
 	f.boot(disk)
 	f.wantWarning("t-0: recovery truncated 218 bytes, and the log now ends at offset 3")
 	f.wantWarning("intact batches among them: 1; to keep those")

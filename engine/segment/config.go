@@ -39,6 +39,11 @@ type Config struct {
 	// If the log agrees with them, Open keeps them, reads only the end of the segment, and observes
 	// no batch.
 	CleanStop bool
+
+	// CutIntactBatches gives TruncateTail Kafka's rule: it cuts at the first damage, even if intact
+	// batches follow. That suits a log that a replica can restore, or whose power failed while
+	// several batches were unsynced.
+	CutIntactBatches bool
 }
 
 func (c Config) withDefaults() (Config, error) {

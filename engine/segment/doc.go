@@ -96,7 +96,8 @@
 //	R4  a sync that fails. Of the old log: as S3. Of the directory: the names are removed, so
 //	    that they are new ones for the next roll's sync (A4).
 //
-// TruncateTail cuts the last log where the walk ends, and syncs it:
+// TruncateTail cuts the last log where the walk ends, and syncs it. W6 looks like a disk that rots
+// (A2), so there it cuts only with Config.CutIntactBatches.
 //
 //	T1  the cut is not durable: the tail is back, and recovery finds the same place again.
 //	T2  the cut is durable: the log is good, and recovery changes nothing.

@@ -8,6 +8,11 @@ var (
 	// written; TruncateTail cuts them.
 	ErrTornTail = kerr.New(kerr.KafkaStorageError, "torn tail, cut it before appending")
 
+	// ErrIntactBatches: a cut at the damage would also remove intact batches, so nothing was
+	// changed. See CheckCut.
+	ErrIntactBatches = kerr.New(kerr.KafkaStorageError,
+		"intact batches follow the damage, so nothing was changed")
+
 	// ErrBroken: an earlier write of this log failed, so the end of its file is not known.
 	// Nothing was written; open the log again and recover it.
 	ErrBroken = kerr.New(kerr.KafkaStorageError, "an earlier write failed")

@@ -77,7 +77,7 @@ func errorText(err error) string {
 func (v verdict) openAndRead(t *testing.T, fsys vfs.FS, content []byte) {
 	t.Helper()
 	var bases []int64
-	l, err := segment.Open(fsys, dir, segment.Config{}, func(b batch.Batch) {
+	l, err := segment.Open(fsys, dir, segment.Config{CutIntactBatches: true}, func(b batch.Batch) {
 		bases = append(bases, b.BaseOffset())
 	})
 	if err != nil {
@@ -136,7 +136,7 @@ func (v verdict) lookAt(t *testing.T, fsys vfs.FS, in input) (reason string) {
 		}
 		var gaps []segment.Gap
 		r, err := inspect.Repair(&inspect.Target{FS: fsys, Name: at, Label: name},
-			inspect.RepairOptions{DryRun: dry, Force: v.kept == 0,
+			inspect.RepairOptions{DryRun: dry, Force: v.kept == 0, CutIntactBatches: true,
 				Gap: func(_ string, pos, first, last int64) {
 					gaps = append(gaps, segment.Gap{Pos: pos, First: first, Last: last})
 				}})

@@ -33,7 +33,7 @@ type fuzzed struct {
 	inOlder, inLast    walked
 }
 
-var fuzzConfig = segment.Config{IndexIntervalBytes: 81}
+var fuzzConfig = segment.Config{IndexIntervalBytes: 81, CutIntactBatches: true}
 
 func newFuzzed(older, index, last []byte, shape uint8) fuzzed {
 	d := fuzzed{older: bytes.Clone(older), index: index, last: bytes.Clone(last)}

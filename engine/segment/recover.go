@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/trace"
 )
 
@@ -32,9 +33,11 @@ type Gap struct {
 // A batch counts when its position plus its size is within the file, its CRC is right and
 // its base offset is not below the one expected.
 //
+// If intact batches follow the damage, it cuts only with Config.CutIntactBatches: see CheckCut.
+//
 // Durability: the cut is durable when it returns (T1 to T3).
-// Errors: ErrBroken, ErrClosed, ErrOldFormat: nothing was changed. ErrWrite when cutting
-// failed, then the log takes no more and can be opened and recovered again.
+// Errors: ErrIntactBatches, ErrBroken, ErrClosed, ErrOldFormat: nothing was changed. ErrWrite when
+// cutting failed, then the log takes no more and can be opened and recovered again.
 // Source: LogSegment.recover, 4.1.0.
 //
 // Differs from Kafka: only the last segment is looked at (Kafka: all from the recovery
@@ -103,6 +106,7 @@ func (l *Log) scan(s *segment, fileSize int64) (Report, *indexes, error) {
 		l.cfg.emit(trace.BatchChecked{File: label, Pos: scan.Pos(), Reason: err.Error()})
 	}
 	r.Kept, r.Dropped = scan.End(), fileSize-scan.End()
+	damagePos := r.damagePos(scan.Failed())
 	old, _, err := scan.OldBehind()
 	if err != nil {
 		return r, nil, fmt.Errorf("reading %s: %w", s.name(LogSuffix), err)
@@ -110,8 +114,30 @@ func (l *Log) scan(s *segment, fileSize int64) (Report, *indexes, error) {
 	if old != nil {
 		return r, nil, s.at(old, 0)
 	}
+	if r.Dropped > 0 && !l.cfg.CutIntactBatches {
+		err := CheckCut(s.log, fileSize, damagePos)
+		if errors.Is(err, ErrIntactBatches) {
+			return r, nil, fmt.Errorf("%w; to keep them, salvage the log with klog recover --salvage; if "+
+				"the power failed while they were being written, open it with Config.CutIntactBatches",
+				s.at(err, 0))
+		} else if err != nil {
+			return r, nil, fmt.Errorf("reading %s: %w", s.name(LogSuffix), err)
+		}
+	}
 	l.recovered(idx)
 	return r, idx, nil
+}
+
+// damagePos returns where the damage begins, given the header at which the scan stopped, or nil.
+// No CRC covers a base offset, and one that is too high puts the next batch out of order. So if
+// that next batch fits the last gap, the damaged batch is the one after the gap.
+func (r Report) damagePos(stoppedAt batch.Batch) int64 {
+	if len(r.Gaps) > 0 && errors.Is(r.Reason, ErrOffsetOrder) && stoppedAt != nil {
+		if gap := r.Gaps[len(r.Gaps)-1]; stoppedAt.BaseOffset() > gap.First {
+			return gap.Pos
+		}
+	}
+	return r.Kept
 }
 
 func (l *Log) cut(s *segment, from int64, to mark) error {

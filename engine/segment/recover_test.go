@@ -26,7 +26,7 @@ func recoverAndUse(t *testing.T, fsys vfs.FS, base int64, content []byte) segmen
 	for _, suffix := range []string{".index", ".timeindex"} {
 		put(t, fsys, file(base, suffix), []byte("whatever an earlier process left here"))
 	}
-	cfg := segment.Config{IndexIntervalBytes: 1}
+	cfg := segment.Config{IndexIntervalBytes: 1, CutIntactBatches: true}
 	l := open(t, fsys, cfg)
 	torn, end := l.TornBytes(), l.End()
 	if torn > 0 {

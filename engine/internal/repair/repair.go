@@ -12,10 +12,10 @@ import (
 // Tail implements broker.Config.Repair with inspect.Repair.
 func Tail(req broker.RepairRequest) (broker.RepairReport, error) {
 	r, err := inspect.Repair(&inspect.Target{FS: req.FS, Name: req.Dir, Label: req.Label},
-		inspect.RepairOptions{DryRun: req.DryRun, Force: req.Force})
+		inspect.RepairOptions{Force: req.Force, CutIntactBatches: req.CutIntactBatches})
 	misnamed := r.Behind.Batches > 0 && r.Behind.Pos == 0 // its first batch is intact
 	return broker.RepairReport{
-		Kept: r.Kept, Dropped: r.Dropped, Good: r.Good, NextOffset: r.NextOffset, Cut: r.Cut,
+		Dropped: r.Dropped, Good: r.Good, NextOffset: r.NextOffset, Cut: r.Cut,
 		BadStart: errors.Is(err, inspect.ErrNotALog) && !r.KRaft && !misnamed && r.Kept == 0,
 	}, err
 }

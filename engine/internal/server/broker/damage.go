@@ -5,12 +5,13 @@ import (
 	"path"
 
 	"kaenlog/engine/internal/text/errtext"
+	"kaenlog/engine/internal/text/repairhint"
 	"kaenlog/engine/segment"
 )
 
 // A start after a clean stop does not read the active segment, so a damaged batch can stay in it.
-// A start after a kill would cut the segment there, with every later batch. So once a read has met
-// damage, the broker leaves that segment: recovery cuts only the last one.
+// A start after a kill would stop at that batch. So once a read has met damage, the broker leaves
+// that segment: recovery reads only the last one.
 
 // damagedFile returns the segment's log in which err has found a damaged batch, or "".
 func damagedFile(err error) string {
@@ -26,11 +27,7 @@ func IsDamage(err error) bool { return damagedFile(err) != "" }
 
 // repairOf names a salvage, since a cut would also lose the intact batches after the damage.
 func repairOf(file string) string {
-	return "to keep every intact batch, stop the broker and " + salvageOf(file)
-}
-
-func salvageOf(file string) string {
-	return "run klog recover " + path.Dir(file) + " --salvage NEW; then swap the two directories"
+	return "to keep every intact batch, stop the broker and run " + repairhint.Salvage(path.Dir(file))
 }
 
 // withRepair adds the repair to an error that is about a damaged batch.

@@ -37,10 +37,13 @@ func (c *Config) dir(p *meta.Partition) string {
 	return cmp.Or(c.Demo.Dir, path.Join(c.Dir, p.Name()))
 }
 
-// Host opens or creates partitions that are new in the cluster's metadata, as Start does.
+// Host opens or creates partitions that are new in the cluster's metadata, as Start does. Their
+// logs recover by Kafka's rule, which the scenarios and the demos teach.
 func (b *Broker) Host(partitions []*meta.Partition) error {
 	for _, m := range partitions {
-		log, err := partition.Open(b.cfg.FS, b.cfg.dir(m), b.logConfig(m, m.Topic.Settings()))
+		cfg := b.logConfig(m, m.Topic.Settings())
+		cfg.CutIntactBatches = true
+		log, err := partition.Open(b.cfg.FS, b.cfg.dir(m), cfg)
 		if err != nil {
 			return err
 		}

@@ -9,7 +9,9 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/internal/storage/oserr"
+	"kaenlog/engine/internal/text/repairhint"
 	"kaenlog/engine/partition"
+	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
 
@@ -17,17 +19,18 @@ import (
 type RepairRequest struct {
 	FS         vfs.FS
 	Dir, Label string // of the partition: in FS, and in messages
-	DryRun     bool   // only report
 	Force      bool   // cut the segment even if it does not look like a torn log
+
+	CutIntactBatches bool // see segment.Config
 }
 
 // RepairReport is what Config.Repair found, also if it failed.
 type RepairReport struct {
-	Kept, Dropped int64 // bytes before and after the cut
-	Good          int64 // intact batches after the cut
-	NextOffset    int64
-	Cut           string // the file that holds the dropped bytes, or ""
-	BadStart      bool   // it refused the segment, which does not start like a batch
+	Dropped    int64 // bytes after the cut
+	Good       int64 // intact batches after the cut
+	NextOffset int64
+	Cut        string // the file that holds the dropped bytes, or ""
+	BadStart   bool   // it refused the segment, which does not start like a batch
 }
 
 // recoverPartition opens or creates a partition of a data root, ready to take requests.
@@ -62,7 +65,7 @@ func (b *Broker) recoverPartition(m *meta.Partition) (*Partition, error) {
 }
 
 // recoverLog opens a log. If it ends in damage, it repairs the log as klog recover does, which
-// keeps a copy of the bytes that it cuts off.
+// keeps a copy of the bytes that it cuts off, and refuses to cut intact batches.
 func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 	fsys, dir, cfg := b.cfg.FS, b.cfg.dir(m), b.logConfig(m, m.Topic.Settings())
 	if e, err := fsys.Stat(dir); err == nil && !e.Dir { // a link could lead out of the data root
@@ -80,20 +83,18 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 	if b.cfg.Repair == nil {
 		return nil, fmt.Errorf("%s is damaged; %s", active, repairOf(active))
 	}
-	req := RepairRequest{FS: fsys, Dir: dir, Label: m.Name()}
-	// No write was torn then, and any client would make the coordinator reuse the cut offsets.
-	if cfg.CleanStop && meta.IsInternal(m.Topic.Name) {
-		dry := req
-		dry.DryRun = true
-		if r, _ := b.cfg.Repair(dry); r.Good > 0 {
-			return nil, fmt.Errorf("%s is damaged at byte %d; %s", active, r.Kept, repairOf(active))
-		}
-	}
+	// A power cut can keep a later unsynced batch and lose an earlier one. With relaxed syncing that
+	// is the usual case, and the topic's owner has accepted the loss.
+	mayBeUnsynced := !cfg.CleanStop && !syncsEachBatch(m.Topic.Settings())
+	req := RepairRequest{FS: fsys, Dir: dir, Label: m.Name(), CutIntactBatches: mayBeUnsynced}
 	r, err := b.cfg.Repair(req)
 	// A power cut can leave zeros for the start of the first write, and keep the rest.
 	if r.BadStart && startsWithZeros(fsys, active) {
 		req.Force = true
 		r, err = b.cfg.Repair(req)
+	}
+	if errors.Is(err, segment.ErrIntactBatches) || r.BadStart && r.Good > 0 {
+		return nil, fmt.Errorf("%w; %s", err, repairhint.SalvageOrCut(dir))
 	}
 	// Without space for the copy, a tail that holds no intact batch is not worth refusing to start.
 	unsaved := oserr.DiskFull(err) && r.Good == 0
@@ -115,7 +116,7 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 	}
 	if r.Good > 0 {
 		saved += fmt.Sprintf("; intact batches among them: %d; to keep those, stop the broker before "+
-			"it takes a write, append that file to the log, and %s", r.Good, salvageOf(active))
+			"it takes a write, append that file to the log, and run %s", r.Good, repairhint.Salvage(dir))
 	}
 	b.warn("%s: recovery truncated %d bytes, and the log now ends at offset %d%s", m.Name(),
 		r.Dropped, r.NextOffset, saved)
