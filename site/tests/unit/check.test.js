@@ -96,6 +96,9 @@ ciTest("check reads raw blocks, nested Markdown and components", () => {
       "```{code-block} html", WRONG, "```"].join("\n"), on(2), on(7), on(12)],
     "a.qmd": [["```{=html}", WRONG, "```", "```html", WRONG, "```"].join("\n"), on(2)],
     "a.Rmd": [WRONG, on(1)],
+    "a.markdown": [WRONG, on(1)],
+    "a.htm": [WRONG, on(1)],
+    "a.vue": [WRONG, on(1)],
     "a.rst": [`.. raw:: html\n\n   <hr>\n\n   ${WRONG}\n\n.. code:: html\n\n   ${WRONG}`, on(5)],
     "a.mdx": ['<klog-playground script={"send \\"}\\"\\n\\u0073ned"} />', on(1)],
     "a.tsx": ["<p>It's http://a <klog-playground>\n<pre>{`send <b>\nsned`}</pre>{/* x */}" +

@@ -34,6 +34,13 @@ test("play prints what klog play prints, with its exit statuses", () => {
   assert.equal(kaenLog(folder, "play b.klog").status, 2);
 });
 
+ciTest("play has klog's other formats, and takes a goal", () => {
+  const play = (flags) => kaenLog(makeFolder(), `play - ${flags}`, "send tea").stdout;
+  const { ok, story, goal } = JSON.parse(play("--format json --story --goal roll"));
+  assert.deepEqual([ok, story.complete, goal.holds], [true, true, true]);
+  assert.match(play("--format mermaid"), /^sequenceDiagram\n/);
+});
+
 ciTest("a note on Kafka goes to standard error, and fails nothing", () => {
   const script = "config replicas=2\ncrash A\nwait 1m\n";
   const played = kaenLog(makeFolder(), "play", script);
