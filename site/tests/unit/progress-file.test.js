@@ -50,7 +50,8 @@ test("what each release stored survives a save, and a load under another path", 
     await carry(fakeStorage(stored), copy, "/a/b/");
     for (const [key, text] of Object.entries(stored)) {
       const moved = copy[key.replace(" /", " /a/b/")];
-      if (key.includes("/lesson/")) assert.equal(moved, undefined, "an author's page stays out");
+      const isOfAuthor = key.includes("/lesson/") || key.includes("/embed.html ");
+      if (isOfAuthor) assert.equal(moved, undefined, "an author's page stays out");
       else if (key !== "kaen-log /") assert.equal(moved, text, `${name}: ${key}`);
       else assert.deepEqual(JSON.parse(moved), { ...addedSince, ...JSON.parse(text) });
     }
