@@ -67,10 +67,11 @@
 //
 // segment.Open scans the last segment for its end, its indexes and the producers' windows; after a
 // clean stop, klog serve reads only its end. Open cuts nothing, and a torn tail makes the log
-// refuse appends. A script's restart calls segment.Log.TruncateTail, which cuts the file at the
-// first batch that is incomplete or invalid. In klog serve, broker.Broker.OpenRoot uses the repair
-// of klog recover, which also saves the tail. segment/doc.go argues why a power cut loses nothing
-// that was synced, and the tests in crashfs cut the power at every call to check it.
+// refuse appends. segment.Log.TruncateTail cuts the file at the first batch that is incomplete or
+// invalid. In klog serve, broker.Broker.OpenRoot uses the repair of klog recover, which also saves
+// the tail. Both refuse if segment.CheckCut finds an intact batch after the damage, but scenarios
+// and demos ask for Kafka's rule, which always cuts. segment/doc.go argues why a power cut loses
+// nothing that was synced, and the tests in crashfs cut the power at every call to check it.
 //
 // # Cleaning and replication
 //

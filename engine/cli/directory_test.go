@@ -146,7 +146,8 @@ func TestRecoverUpdatesTheFilesBesideTheLog(t *testing.T) {
 		ok("recover p --dry-run", "would be rebuilt", "would be set aside", change),
 		ok("recover p --dry-run --format json", `{"type":"transaction","file":"p/#0.log",`+
 			`"producerId":8,"firstOffset":5,"lastOffset":5,"was":"aborted","now":"open"}`),
-		ok("recover p --salvage new", change), ok("dump new", repaired...),
+		ok("recover p --salvage new", "restored: p/#0.log: marker ABORT, producer id 8, offset 8",
+			"!transaction:"), ok("dump new", "size 294", "transactions 2", "!producer id 9"),
 		ok("recover p"), ok("dump p", repaired...), ok("recover p", "!rebuilt"),
 		ok("dump p/#9.snapshot.cut.1 p/#0.txnindex.cut", "producer id 9", "producer id 8"))
 	torn["p/#0.log"] = kept // as after a crash in the middle of the repair

@@ -37,7 +37,7 @@ var cleaningSettings = meta.Settings{Snapshots: true,
 
 // view opens the log for reading only.
 func view(f *crashfs.FS) (*partition.Partition, error) {
-	return partition.OpenReadOnly(disk(f), where, partition.Config{Snapshots: true})
+	return partition.OpenReadOnly(disk(f), where, partition.Config{})
 }
 
 // beforeCleaning returns the open log. Its last batch is not synced, unless flushed is set.

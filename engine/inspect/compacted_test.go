@@ -28,7 +28,7 @@ func TestACompactedLogIsHealthyAfterEveryStepOfItsSwaps(t *testing.T) {
 	f := crashfs.New()
 	on := func(f *crashfs.FS) vfs.FS { return vfs.FromHackpad(f, vfs.Options{Durable: true}) }
 	var disks []vfs.FS
-	cfg := partition.Config{NowMs: func() int64 { return 9 }, Snapshots: true}
+	cfg := partition.Config{NowMs: func() int64 { return 9 }}
 	cfg.SegmentBytes, cfg.IndexIntervalBytes = 290, 1
 	traced := cfg
 	traced.Trace = sinkFunc(func(e trace.Event) {

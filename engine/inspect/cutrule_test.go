@@ -83,7 +83,7 @@ func TestOnlyATailWithNothingIntactIsCut(t *testing.T) {
 }
 
 func TestACutDoesNotHandRecordsToALaterMarker(t *testing.T) {
-	for _, files := range []map[string][]byte{txnLog("7 7-! | 7 7+", [4]int64{7, 0, 1, 2}),
+	for _, files := range []map[string][]byte{txnLog("7 7-! | 7 7+"),
 		txnLog("7 7+! | 7 7-", [4]int64{7, 2, 3, 4})} {
 		fsys := filesOf(t, files)
 		_, err := inspect.Recover(&inspect.Target{FS: fsys, Name: name}, false, nil)

@@ -24,13 +24,14 @@ const (
 	offsetsSuffix    = "-offset-checkpoint"
 	leaderEpochsName = "leader-epoch-checkpoint"
 	metadataName     = "partition.metadata"
-	incompleteName   = "salvage.incomplete"
+	incompleteName   = kafkafmt.SalvageMarkerFile
 )
 
 var (
 	indexSuffixes = []string{segment.IndexSuffix, segment.TimeIndexSuffix, txnIndexSuffix}
 	formats       = append([]string{segment.LogSuffix, snapshotSuffix, kraftSuffix, offsetsSuffix,
-		leaderEpochsName, metadataName, incompleteName, kafkafmt.LogStartSuffix}, indexSuffixes...)
+		leaderEpochsName, metadataName, incompleteName, kafkafmt.LogStartSuffix,
+		kafkafmt.ManifestFile}, indexSuffixes...)
 	// A broker's files that are recognized but not decoded.
 	uncheckedNames = append([]string{vfs.LockFileName, cleanShutdownName, propertiesName,
 		"quorum-state"}, serveNames...)
@@ -241,7 +242,7 @@ func (t *Target) isPartition() bool {
 	if l, err := t.listFiles(false); err == nil {
 		return slices.ContainsFunc(slices.Concat(l.segments, l.others), func(f *File) bool {
 			return f.Named || f.isSwapOf(segment.LogSuffix) || f.format == leaderEpochsName ||
-				f.format == metadataName
+				f.format == metadataName || f.format == kafkafmt.ManifestFile
 		})
 	}
 	return isPartitionName(path.Base(t.Name))

@@ -14,14 +14,21 @@ import (
 // output is the directory that Salvage fills, one file at a time.
 type output struct {
 	*Target
+	source      *Target
+	ofDir       bool // the source is a directory
 	dry         bool
 	interrupted func() bool
 
 	file    vfs.File // the one being written
 	created []string
+	copies  []copied
 }
 
-// write runs fill in a locked, empty directory. On an error it removes what was created.
+// copied is a file of the output, and the file of the source whose mode and owner it gets.
+type copied struct{ name, like string }
+
+// write runs fill in a locked, empty directory. On an error it removes what was created. The
+// directory is private until its files have their modes, and stays so if the source is one file.
 func (o *output) write(fill func() error) (err error) {
 	if err := o.checkEmpty(); err != nil {
 		return err
@@ -44,10 +51,12 @@ func (o *output) write(fill func() error) (err error) {
 	marker := path.Join(o.Name, incompleteName)
 	syncDir := func() error { return o.FS.SyncDir(o.Name) }
 	mark := func() error {
-		_, err := o.create(incompleteName)
+		_, err := o.create(incompleteName, nil)
 		return err
 	}
-	for _, step := range []func() error{o.checkEmpty, mark, syncDir, fill, o.closeFile, syncDir} {
+	hide := func() error { return vfs.MakePrivate(o.FS, o.Name) }
+	for _, step := range []func() error{o.checkEmpty, hide, mark, syncDir, fill, o.closeFile,
+		o.copyAccess, syncDir} {
 		if err := step(); err != nil {
 			o.discard(marker)
 			return err
@@ -56,7 +65,29 @@ func (o *output) write(fill func() error) (err error) {
 	if err := o.FS.Remove(marker); err != nil {
 		return err
 	}
+	if o.ofDir {
+		if err := vfs.CopyAccess(o.FS, o.Name, o.source.FS, o.source.Name); err != nil {
+			return err
+		}
+	}
 	return syncDir()
+}
+
+func (o *output) copyAccess() error {
+	for _, c := range o.copies {
+		if err := vfs.CopyAccess(o.FS, c.name, o.source.FS, c.like); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// track records a new file. It gets the mode and the owner of like, unless that is nil.
+func (o *output) track(f, like *File) {
+	o.created = append(o.created, f.name)
+	if like != nil {
+		o.copies = append(o.copies, copied{f.name, like.name})
+	}
 }
 
 // discard removes what was created. The marker stays for as long as any data does.
@@ -86,15 +117,16 @@ func (o *output) checkEmpty() error {
 	return err
 }
 
-// create finishes the current file and starts another.
-func (o *output) create(name string) (*File, error) {
+// create finishes the current file and starts another: see track.
+func (o *output) create(name string, like *File) (*File, error) {
 	f := newFile(path.Join(o.Name, name), join(o.Label, name), vfs.Entry{Regular: true})
 	if err := o.closeFile(); err != nil || o.dry {
 		return f, err
 	}
 	file, err := o.FS.Create(f.name)
 	if err == nil {
-		o.file, o.created = file, append(o.created, f.name)
+		o.file = file
+		o.track(f, like)
 	}
 	return f, err
 }
@@ -114,7 +146,7 @@ func (o *output) closeFile() error {
 	return errors.Join(file.Sync(), file.Close())
 }
 
-func (o *output) index(log *File) error {
+func (o *output) index(log, like *File) error {
 	if err := o.closeFile(); err != nil || o.dry {
 		return err
 	}
@@ -122,7 +154,7 @@ func (o *output) index(log *File) error {
 		return ErrInterrupted
 	}
 	for _, suffix := range []string{segment.IndexSuffix, segment.TimeIndexSuffix} {
-		o.created = append(o.created, log.beside(segment.FileName(log.Base, suffix)).name)
+		o.track(log.beside(segment.FileName(log.Base, suffix)), like)
 	}
 	return o.rebuildIndexes(log)
 }

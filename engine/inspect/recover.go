@@ -46,7 +46,8 @@ type RepairOptions struct {
 	Partition bool
 
 	// Details, if set, gets a "transaction" detail for records whose COMMIT or ABORT marker is
-	// lost, unless they are known to keep their fate.
+	// lost, unless they are known to keep their fate. It gets a "restored" detail for an ABORT
+	// marker that is written again, in place of the first batch that is cut.
 	Details DetailVisitor
 }
 
@@ -188,7 +189,7 @@ func (p *repair) scan() error {
 		p.visit(r)
 	}
 	p.Dropped, p.KRaft = f.Size-p.Kept, r.kraft
-	p.cut = cut{f, p.Kept, r.find.DataEnd(), !p.Preallocated}
+	p.cut = cut{f: f, pos: p.Kept, dataEnd: r.find.DataEnd(), save: !p.Preallocated}
 	p.IndexedOffset = indexes.finish()
 	if p.closed = f.isSegment() && p.t.isClosed(f, p.NextOffset); p.closed {
 		p.t.requireComplete(indexes)

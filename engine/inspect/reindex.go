@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
@@ -127,6 +128,7 @@ func (p *repair) planTxnIndex() error {
 	defer r.log.Close()
 	c := p.t.openTxnIndex(p.cut.f, p.txns, true)
 	defer c.close()
+	c.restore = p.restore
 	for r.next() {
 		if r.pos < p.Kept {
 			c.compare(r)
@@ -140,6 +142,16 @@ func (p *repair) planTxnIndex() error {
 	c.finish()
 	p.planRewrite(c, p.closed)
 	return cmp.Or(r.err, c.readError())
+}
+
+// restore plans to write an ABORT marker again, if it is the first batch that the cut removes.
+func (p *repair) restore(marker batch.Batch) bool {
+	offset := marker.BaseOffset()
+	if p.Dropped == 0 || offset != p.NextOffset || p.Later > 0 && offset >= p.later[0].Base {
+		return false
+	}
+	p.cut.markers, p.NextOffset = append(p.cut.markers, marker...), offset+1
+	return true
 }
 
 // planRewrite follows the decision to rebuild the segment's other two indexes.

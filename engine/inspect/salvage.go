@@ -1,23 +1,23 @@
 package inspect
 
 import (
-	"bytes"
 	"cmp"
 	"io"
 	"math"
 	"path"
 	"slices"
 
-	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/kafkafmt"
-	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
 
 // SalvageOptions control Salvage.
 type SalvageOptions struct {
 	DryRun bool // only report; takes no lock
-	Force  bool // also read a KRaft snapshot or metadata directory
+
+	// Force accepts that a transaction's outcome could change. It also reads a KRaft snapshot or
+	// metadata directory.
+	Force bool
 }
 
 // SalvageReport is what Salvage wrote, or would write.
@@ -31,15 +31,19 @@ type SalvageReport struct {
 
 // Salvage copies every intact batch of a file or a partition directory, byte for byte, to dst,
 // which must be missing or empty. It builds indexes and copies the metadata that is still valid.
-// It holds the locks that Repair does, and never changes t.
+// The copies get the modes and owners of their originals. It holds the locks that Repair does, and
+// never changes t.
 //
 // It reports what it leaves out to v as faults and notes, and the offsets as "lost" details. In a
-// compacted log those may include offsets that were already gone. Records whose COMMIT or ABORT
-// marker is lost are "transaction" details, unless they are known to keep their fate.
+// compacted log those may include offsets that were already gone.
+//
+// A lost ABORT marker that a transaction index proves is written again, and is a "restored" detail.
+// Other records whose marker is lost are "transaction" details, unless they are known to keep their
+// fate.
 //
 // Durability: dst is durable on success. After a crash it holds a marker that Walk reports.
-// Errors: as Repair; ErrNotALog if nothing is intact; vfs.ErrExist if dst is not empty. The files
-// written so far are removed.
+// Errors: as Repair; ErrNotALog if nothing is intact; without Force, ErrOutcome after a
+// "transaction" detail; vfs.ErrExist if dst is not empty. The files written so far are removed.
 func Salvage(t, dst *Target, o SalvageOptions, v Visitor) (SalvageReport, error) {
 	l, unlock, err := t.lockSegments(o.DryRun)
 	if err != nil {
@@ -56,8 +60,12 @@ func Salvage(t, dst *Target, o SalvageOptions, v Visitor) (SalvageReport, error)
 	if err := s.sortSources(); err != nil {
 		return SalvageReport{}, err
 	}
+	if err := s.findMissing(); err != nil {
+		return SalvageReport{}, err
+	}
 	err = t.guarded(func(interrupted func() bool) error {
-		s.out = &output{Target: dst, dry: o.DryRun, interrupted: interrupted}
+		s.out = &output{Target: dst, source: t, ofDir: l.single == nil, dry: o.DryRun,
+			interrupted: interrupted}
 		return s.out.write(s.run)
 	})
 	return s.SalvageReport, err
@@ -69,6 +77,7 @@ type salvage struct {
 	SalvageReport
 	out     *output
 	sources []*source
+	missing []*File // segments: see findMissing
 
 	damagedIn string // label of the file, if data was skipped since the last copied batch
 	tornLast  int64  // the last offset of that data if it is one batch, or else -1
@@ -147,192 +156,18 @@ func (s *salvage) run() error {
 	if v, ok := s.v.(DetailVisitor); ok {
 		s.txns.report(v)
 	}
+	if len(s.txns.changes) > 0 && !s.Force {
+		return labelled(ErrOutcome, s.t.Label)
+	}
 	for _, src := range s.sources {
 		if src.copy == nil {
 			continue
 		}
-		if err := s.out.index(src.copy); err != nil {
+		if err := s.out.index(src.copy, src.File); err != nil {
 			return err
 		}
 	}
 	return s.copyMetadata()
-}
-
-// loseTail reports the offsets after the last copied batch. A torn batch's header shows that they
-// existed, and so does a producer snapshot, which is named for the log end of its time.
-func (s *salvage) loseTail() {
-	end := s.NextOffset
-	if s.damagedIn != "" {
-		end = max(end, s.tornLast+1)
-	}
-	for _, f := range s.others {
-		if f.Named && f.format == snapshotSuffix {
-			end = max(end, f.Base)
-		}
-	}
-	if end > s.NextOffset {
-		s.damagedIn = cmp.Or(s.damagedIn, s.t.Label)
-		s.txns.lose(s.damagedIn)
-		s.loseSegments(math.MaxInt64)
-		s.lose(end)
-		s.note(s.t.Label, "the end of the log is lost, so offsets after %d may be lost too", end-1)
-	} else if s.damagedIn != "" {
-		s.detail("lost", s.damagedIn, Field{"firstOffset", s.NextOffset})
-	}
-}
-
-// lose reports the offsets below end as lost, if damage explains their absence.
-func (s *salvage) lose(end int64) {
-	if s.damagedIn != "" && end > s.NextOffset {
-		s.detail("lost", s.damagedIn, Field{"firstOffset", s.NextOffset}, Field{"lastOffset", end - 1})
-		s.LostOffsets += end - s.NextOffset
-		s.firstLost = min(s.firstLost, s.NextOffset)
-	}
-	s.damagedIn = ""
-}
-
-// loseSegments accounts for segments below end of which only the .index is left.
-func (s *salvage) loseSegments(end int64) {
-	for _, f := range s.others {
-		if f.Named && f.format == segment.IndexSuffix && f.Base >= s.NextOffset && f.Base < end &&
-			!s.indexesASegment(f) {
-			s.txns.lose(f.beside(segment.FileName(f.Base, segment.LogSuffix)).Label)
-			s.txns.blindAt = s.txns.lossAt
-		}
-	}
-}
-
-// skipTo accounts for the offsets that are missing before a source.
-func (s *salvage) skipTo(src *source) {
-	if src.base <= s.NextOffset {
-		return
-	}
-	if s.damagedIn == "" {
-		s.v.Gap(src.Label, 0, s.NextOffset, src.base-1)
-	}
-	s.loseSegments(src.base)
-	s.lose(src.base)
-	s.NextOffset = src.base
-}
-
-func (s *salvage) copySegment(i int, src *source) error {
-	r, err := s.t.openReader(src.File, i+1, len(s.sources))
-	if err != nil {
-		return err
-	}
-	defer r.log.Close()
-	indexes := s.t.openIndexes(src.File)
-	defer indexes.close()
-	if r.wrongName != nil {
-		s.note(src.Label, "%v", r.wrongName)
-	}
-	txnIndex := s.t.openTxnIndex(src.File, s.txns, true)
-	defer txnIndex.close()
-	s.skipTo(src)
-	base, limit := s.NextOffset, int64(math.MaxInt64)
-	if i+1 < len(s.sources) {
-		limit = s.sources[i+1].first
-	}
-	var from, to int64 // intact bytes that are yet to be copied
-	flush := func() error {
-		if src.copy == nil {
-			s.Segments++
-			if src.copy, err = s.out.create(segment.FileName(base, segment.LogSuffix)); err != nil {
-				return err
-			}
-		}
-		return s.out.copy(r.log, from, to)
-	}
-	for r.expected = base; r.next(); {
-		if s.out.interrupted() {
-			return ErrInterrupted
-		}
-		if indexes.compare(&r.extent); !s.keep(r, limit) {
-			r.expected = s.NextOffset
-			txnIndex.drop(r)
-			continue
-		}
-		if txnIndex.compare(r); r.pos != to {
-			if err := flush(); err != nil {
-				return err
-			}
-			from = r.pos
-		}
-		to = r.end
-	}
-	if last := indexes.finish(); last > 0 && r.err == nil {
-		s.note(src.Label, lostTailNote, last)
-		txnIndex.lose()
-	}
-	txnIndex.finish()
-	// An empty last segment is copied, because it marks the log end.
-	if err := cmp.Or(r.err, txnIndex.readError()); err != nil || to == 0 && limit < math.MaxInt64 {
-		return err
-	}
-	if err := flush(); err != nil {
-		return err
-	}
-	return s.writeTxnIndex(txnIndex, base)
-}
-
-// keep reports whether to copy the current extent, and accounts for it. The next source starts
-// at limit.
-func (s *salvage) keep(r *reader, limit int64) bool {
-	if r.kind == zeroTail {
-		if limit < math.MaxInt64 && s.NextOffset < limit {
-			s.damagedIn, s.tornLast = r.f.Label, -1
-		}
-		return false
-	}
-	fault := r.fault
-	if r.intact() {
-		first := r.head.BaseOffset()
-		last, _ := kafkafmt.Span(r.head)
-		if !s.fits(r, first, last, limit) {
-			fault = segment.ErrOffsetOrder.In("", r.pos)
-		} else if r.kind == goodBatch {
-			fault = r.decode(s.t.Decoder, nil).fault
-		}
-		if fault == nil {
-			s.lose(first)
-			s.Batches, s.NextOffset = s.Batches+1, last+1
-			return true
-		}
-	}
-	s.v.Fault(r.faultHere(fault))
-	s.SkippedBytes += r.end - r.pos
-	// The header may be the damaged part, so its count must confirm its last offset.
-	h, ok := r.find.Header(r.pos)
-	if s.tornLast = -1; ok && !h.Old && s.damagedIn == "" && h.First == s.NextOffset &&
-		h.End >= r.end && int64(batch.Batch(r.find.Peek(r.pos)).Count()) == h.Last-h.First+1 {
-		s.tornLast = h.Last
-	}
-	s.damagedIn = r.f.Label
-	return false
-}
-
-// fits reports whether an intact extent's offsets continue the new log. After a gap, only a
-// following batch can justify offsets that belong to the next source.
-func (s *salvage) fits(r *reader, first, last, limit int64) bool {
-	if first == s.NextOffset || last < limit {
-		return true
-	}
-	next, ok := r.find.Header(r.end)
-	return ok && next.First > last
-}
-
-// writeTxnIndex gives the segment that was just copied its transaction index, if it needs one.
-func (s *salvage) writeTxnIndex(c *txnIndexCheck, base int64) error {
-	if c.missing() && len(c.rest) == 0 {
-		return nil
-	}
-	if _, err := s.out.create(segment.FileName(base, txnIndexSuffix)); err != nil {
-		return err
-	}
-	if err := s.out.copy(c.file, 0, c.keep); err != nil {
-		return err
-	}
-	return s.out.copy(bytes.NewReader(c.rest), 0, int64(len(c.rest)))
 }
 
 // copyMetadata copies the files that belong to the whole partition.
@@ -343,7 +178,7 @@ func (s *salvage) copyMetadata() error {
 			// A later snapshot would acknowledge the retry of a batch that was lost.
 			f.format == snapshotSuffix && f.Base <= min(s.firstLost, s.NextOffset, s.txns.staleFrom)
 		switch {
-		case s.indexesASegment(f), f.format == vfs.LockFileName:
+		case s.indexesASegment(f), f.format == vfs.LockFileName, f.format == kafkafmt.ManifestFile:
 		case f.leftover != "":
 			s.note(f.Label, "not copied: %s", f.leftover)
 		case slices.Contains(indexSuffixes, f.format):
@@ -364,7 +199,7 @@ func (s *salvage) copyMetadata() error {
 }
 
 func (s *salvage) copyFile(f *File, name string, size int64) error {
-	if _, err := s.out.create(name); err != nil {
+	if _, err := s.out.create(name, f); err != nil {
 		return err
 	}
 	return s.t.read(f, func(r *io.SectionReader) error { return s.out.copy(r, 0, size) })

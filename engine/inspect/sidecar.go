@@ -128,6 +128,8 @@ func (w *walker) decodeSidecar(f *File, r *io.SectionReader) (summary string, er
 	case metadataName:
 		id, err := kafkafmt.ReadTopicID(r)
 		return "topic id " + id, err
+	case kafkafmt.ManifestFile:
+		return "klog serve's list of segments", w.checkManifest(f, r)
 	case incompleteName:
 		err = kafkafmt.ErrDamaged.WithMsg("a salvage into this directory did not finish")
 	}

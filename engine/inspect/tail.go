@@ -21,9 +21,10 @@ const (
 // cut describes a truncation.
 type cut struct {
 	f       *File
-	pos     int64 // the new size
-	dataEnd int64 // only zeros were seen from here on
-	save    bool  // copy the tail to a new file first
+	pos     int64  // the new size
+	dataEnd int64  // only zeros were seen from here on
+	save    bool   // copy the tail to a new file first
+	markers []byte // restored ABORT markers, to append after the cut
 }
 
 // unchanged detects a writer that holds no lock: the file has grown, or its preallocated space
@@ -75,6 +76,11 @@ func (t *Target) truncate(c cut, interrupted func() bool) (saved string, err err
 	}
 	if err := log.Truncate(c.pos); err != nil {
 		return "", doing("truncating ", f, err)
+	}
+	if len(c.markers) > 0 {
+		if _, err := log.Append(c.markers); err != nil {
+			return "", doing("restoring a marker after truncating ", f, err)
+		}
 	}
 	if err := log.Sync(); err != nil {
 		return "", doing(syncing, f, err)

@@ -25,6 +25,7 @@ const (
 type transactions struct {
 	logStart   int64
 	next       int64 // the offset after the last batch
+	epoch      int32 // its leader epoch
 	open       map[int64]*transaction
 	byAge      list.List // of the open ones, oldest first
 	lastMarker map[int64]int64
@@ -37,10 +38,13 @@ type transactions struct {
 
 	staleFrom int64 // a producer snapshot beyond this offset may contradict the log
 	changes   []fateChange
+	restored  []restoredMarker
 }
 
 type transaction struct {
 	producer, first int64
+	epoch           int16 // of its last batch
+	timestampMs     int64 // of the same
 	age             *list.Element
 	visible         int64    // the first offset of the first batch that a consumer can read, or -1
 	runs            []txnRun // its records, split where offsets are missing
@@ -60,6 +64,12 @@ type fateChange struct {
 	was, now              string
 }
 
+// restoredMarker is a lost ABORT marker that a repair writes again.
+type restoredMarker struct {
+	file             string
+	producer, offset int64
+}
+
 func (t *Target) newTransactions(dir string) *transactions {
 	return &transactions{logStart: t.logStart(dir), staleFrom: math.MaxInt64,
 		open: map[int64]*transaction{}, lastMarker: map[int64]int64{}}
@@ -73,6 +83,12 @@ func (t *transactions) lose(file string) {
 	}
 }
 
+// loseWithIndex records that a segment is lost, together with its transaction index.
+func (t *transactions) loseWithIndex(file string) {
+	t.lose(file)
+	t.blindAt = t.lossAt
+}
+
 // add counts a transactional batch that is not a marker.
 func (t *transactions) add(head batch.Batch) {
 	first, last := head.BaseOffset(), head.LastOffset()
@@ -81,6 +97,7 @@ func (t *transactions) add(head batch.Batch) {
 		txn = &transaction{producer: head.ProducerID(), first: first, visible: -1}
 		t.open[txn.producer], txn.age = txn, t.byAge.PushBack(txn)
 	}
+	txn.epoch, txn.timestampMs = head.ProducerEpoch(), head.MaxTimestamp()
 	if head.Count() == 0 || last < t.logStart {
 		return
 	}
@@ -119,6 +136,20 @@ func (t *transactions) entryFor(txn *transaction, marker int64) kafkafmt.Aborted
 		entry.LastStableOffset = other.first
 	}
 	return entry
+}
+
+// markerFor returns the ABORT marker that an entry of a transaction index stands for, or nil if the
+// entry does not describe an open transaction. The entry has no epochs and no time. So the marker
+// gets those of the batches before it, and the lowest coordinator epoch, which fences nobody.
+func (t *transactions) markerFor(entry kafkafmt.AbortedTxn) batch.Batch {
+	txn := t.open[entry.ProducerID]
+	previous, hasPrevious := t.lastMarker[entry.ProducerID]
+	if txn == nil || hasPrevious && entry.FirstOffset <= previous || entry.FirstOffset >= t.next {
+		return nil
+	}
+	marker := kafkafmt.NewMarker(txn.producer, txn.epoch, 0, false, txn.timestampMs)
+	marker.Stamp(entry.LastOffset, t.epoch)
+	return marker
 }
 
 // agreesWith reports whether the index entry of an ABORT marker hides the right records. It may
@@ -186,6 +217,10 @@ func (t *transactions) redecides() bool {
 }
 
 func (t *transactions) report(v DetailVisitor) {
+	for _, m := range t.restored {
+		v.Detail("restored", m.file, Field{"marker", kafkafmt.Abort}, Field{"producerId", m.producer},
+			Field{"offset", m.offset})
+	}
 	for _, c := range t.changes {
 		v.Detail("transaction", c.file, Field{"producerId", c.producer}, Field{"firstOffset", c.first},
 			Field{"lastOffset", c.last}, Field{"was", c.was}, Field{"now", c.now})

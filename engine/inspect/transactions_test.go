@@ -2,6 +2,7 @@ package inspect_test
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -102,16 +103,27 @@ func repairAll(t *testing.T, fsys vfs.FS, target string) string {
 	return v.String()
 }
 
-// salvageAll salvages to "new", and returns the changes of fate.
+// salvageAll salvages to "new", and returns the changes of fate. It must need Force exactly if
+// there are any.
 func salvageAll(t *testing.T, fsys vfs.FS) string {
 	t.Helper()
-	v := &details{kind: "transaction"}
-	_, err := inspect.Salvage(&inspect.Target{FS: fsys, Name: dir, Label: dir},
-		&inspect.Target{FS: fsys, Name: "new", Label: "new"}, inspect.SalvageOptions{}, v)
+	salvage := func(force bool) (string, error) {
+		v := &details{kind: "transaction"}
+		_, err := inspect.Salvage(&inspect.Target{FS: fsys, Name: dir, Label: dir},
+			&inspect.Target{FS: fsys, Name: "new", Label: "new"}, inspect.SalvageOptions{Force: force}, v)
+		return v.String(), err
+	}
+	changes, err := salvage(false)
+	if changes != "" {
+		if _, left := fsys.Stat("new"); !errors.Is(err, inspect.ErrOutcome) || left == nil {
+			t.Fatalf("%s, but without Force: %v", changes, err)
+		}
+		changes, err = salvage(true)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	return v.String()
+	return changes
 }
 
 func mustBeHealthy(t *testing.T, fsys vfs.FS, target string) {
@@ -203,20 +215,25 @@ func TestSalvageReportsRecordsThatChangeTheirFate(t *testing.T) {
 		entries       entries
 		changes, want string
 	}{
-		"ABORT, then COMMIT": {"7 7 7-? 7 7+", entries{{7, 0, 2, 3}}, "7 0 1 aborted committed", ""},
+		"ABORT, then COMMIT": {"7 7 7-? 7 7+", entries{{7, 0, 2, 3}}, "", "7 0 2 3"},
 		"COMMIT, then ABORT": {"7 7+? | 7 7-", entries{{7, 2, 3, 4}}, "7 0 0 committed aborted",
 			"7 0 3 4"},
-		"ABORT, then ABORT":   {"7 7-! 7 7-", entries{{7, 0, 1, 2}, {7, 2, 3, 4}}, "", "7 0 3 4"},
+		"ABORT, then ABORT": {"7 7-! 7 7-", entries{{7, 0, 1, 2}, {7, 2, 3, 4}}, "",
+			"7 0 1 2, 7 2 3 4"},
 		"COMMIT, then COMMIT": {"7 7+! 7 7+", nil, "", ""},
-		"the last ABORT": {"7 7-! 8 8-", entries{{7, 0, 1, 2}, {8, 2, 3, 4}}, "7 0 0 aborted open",
-			"8 2 3 0"},
-		"the last COMMIT":            {"7 7+! .", nil, "7 0 0 committed open", ""},
-		"perhaps the last COMMIT":    {"7 7+? .", nil, "7 0 0 unknown open", ""},
-		"an ABORT without its entry": {"7 7-! 7 7+", nil, "7 0 0 unknown committed", ""},
-		"only records":               {"7 8 7? 7- 8+", entries{{7, 0, 3, 1}}, "", "7 0 3 1"},
-		"an ABORT that ended a segment": {"7 _ | 7 7+", entries{{7, 0, 1, 2}},
-			"7 0 0 aborted committed", ""},
-		"two markers": {"7 7-? 7 7+? 7 8 7+ 8+", entries{{7, 0, 1, 2}}, "7 0 0 aborted committed", ""},
+		"the last ABORT": {"7 7-! 8 8-", entries{{7, 0, 1, 2}, {8, 2, 3, 4}}, "",
+			"7 0 1 2, 8 2 3 4"},
+		"the last COMMIT":               {"7 7+! .", nil, "7 0 0 committed open", ""},
+		"perhaps the last COMMIT":       {"7 7+? .", nil, "7 0 0 unknown open", ""},
+		"an ABORT without its entry":    {"7 7-! 7 7+", nil, "7 0 0 unknown committed", ""},
+		"only records":                  {"7 8 7? 7- 8+", entries{{7, 0, 3, 1}}, "", "7 0 3 1"},
+		"an ABORT that ended a segment": {"7 _ | 7 7+", entries{{7, 0, 1, 2}}, "", "7 0 1 2"},
+		"two markers":                   {"7 7-? 7 7+? 7 8 7+ 8+", entries{{7, 0, 1, 2}}, "", "7 0 1 2"},
+		"two ABORTs in one hole": {"7 8 8-? .? 7-? 7 7+", entries{{8, 1, 2, 0}, {7, 0, 4, 5}}, "",
+			"8 1 2 0, 7 0 4 5"},
+		"an ABORT alone in its segment": {"7 | 7-? | 7 7+", entries{{7, 0, 1, 2}}, "", "7 0 1 2"},
+		"a COMMIT, and then an ABORT": {"7 7+? 7 7-? 7 7+", entries{{7, 2, 3, 4}},
+			"7 0 0 committed aborted", "7 0 3 4"},
 	} {
 		t.Run(story, func(t *testing.T) {
 			fsys := filesOf(t, txnLog(c.log, c.entries...))
@@ -247,14 +264,14 @@ func TestACutReportsRecordsThatChangeTheirFate(t *testing.T) {
 		target        string
 		changes, want string
 	}{
-		"a torn ABORT":         {"7 | 7 7-!", entries{{7, 0, 2, 3}}, dir, "7 0 1 aborted open", ""},
+		"a torn ABORT":         {"7 | 7 7-!", entries{{7, 0, 2, 3}}, dir, "", "7 0 2 3"},
 		"a torn COMMIT, alone": {"7 | 7+!", nil, dir, "7 0 0 committed open", ""},
 		"markers behind the damage": {"7 8 9 9+ .! 7+ 8-", entries{{8, 1, 6, 7}}, dir,
 			"7 0 0 committed open, 8 1 1 aborted open", ""},
 		"an ABORT that never reached the disk": {"7 _", entries{{7, 0, 1, 2}}, dir,
 			"7 0 0 aborted open", ""},
 		"a rolled segment's ABORT": {"7 7-! | 7 7+", entries{{7, 0, 1, 2}}, name,
-			"7 0 0 aborted committed", ""},
+			"", "7 0 1 2"},
 		"a rolled segment's COMMIT": {"7 7+! | . | 7 7-", entries{{7, 3, 4, 5}}, name,
 			"7 0 0 committed aborted", "7 0 4 5"},
 		"outside any transaction": {"7 7- .!", entries{{7, 0, 1, 2}}, dir, "", "7 0 1 2"},

@@ -29,6 +29,10 @@ type txnIndexCheck struct {
 	lost      bool // batches were dropped since the last one that was kept
 	collect   bool // fill rest
 
+	// restore, if set, is offered each lost ABORT marker that has an entry. It reports whether it
+	// has put the marker back into the log.
+	restore func(marker batch.Batch) bool
+
 	wrong     string // the first difference
 	unwritten bool   // the only one: the last batch is a marker without its entry
 	keep      int64
@@ -94,7 +98,7 @@ func (c *txnIndexCheck) compare(r *reader) {
 		t.gapAt = t.next
 	}
 	c.dropEntriesBelow(head.BaseOffset())
-	t.next, c.unwritten = head.LastOffset()+1, false
+	t.next, t.epoch, c.unwritten = head.LastOffset()+1, head.LeaderEpoch(), false
 	if !head.IsTransactional() || head.ProducerID() < 0 {
 		return
 	} else if !head.IsControl() {
@@ -137,15 +141,38 @@ func (c *txnIndexCheck) compareAbort(producer, marker int64) (indexed bool) {
 	return indexed
 }
 
-// dropEntriesBelow passes the entries whose markers should have come by now. A consumer that got
-// such an entry would skip the producer's records until its next ABORT marker.
+// restoreMarker tries to put back the marker of the current entry, and then moves to the next one.
+func (c *txnIndexCheck) restoreMarker() bool {
+	if c.restore == nil {
+		return false
+	}
+	t, marker := c.txns, c.txns.markerFor(c.entry)
+	if marker == nil || !c.restore(marker) {
+		return false
+	}
+	producer, offset := marker.ProducerID(), marker.BaseOffset()
+	t.lose(c.log.Label) // other batches may be lost with it
+	t.next = offset + 1
+	t.end(producer, fateAborted, c.compareAbort(producer, offset))
+	t.lastMarker[producer] = offset
+	t.restored = append(t.restored, restoredMarker{c.log.Label, producer, offset})
+	return true
+}
+
+// dropEntriesBelow passes the entries whose markers should have come by now, unless it can restore
+// those. A consumer that got such an entry would skip the producer's records until its next ABORT
+// marker.
 func (c *txnIndexCheck) dropEntriesBelow(offset int64) {
-	for t := c.txns; c.ok && c.entry.LastOffset < offset; c.advance() {
+	for t := c.txns; c.ok && c.entry.LastOffset < offset; {
+		if c.restoreMarker() {
+			continue
+		}
 		c.reject("the entry for offset %d has no ABORT marker in the log, so Kafka hides later records "+
 			"of producer %d", c.entry.LastOffset, c.entry.ProducerID)
 		if !c.damaged && c.entry.LastOffset >= t.next && t.markAborted(c.entry) {
 			t.lose(c.log.Label)
 		}
+		c.advance()
 	}
 	if c.lost && (c.unindexed || c.err != nil && !c.missing()) {
 		c.txns.blindAt = c.txns.lossAt
@@ -202,7 +229,8 @@ func (c *txnIndexCheck) readError() error {
 // directory.
 func (c *txnIndexCheck) rewrite(t *Target) error {
 	if c.f.regular && c.keep < c.f.Size {
-		if _, err := t.truncate(cut{c.f, c.keep, c.f.Size, true}, never); err != nil {
+		wrongPart := cut{f: c.f, pos: c.keep, dataEnd: c.f.Size, save: true}
+		if _, err := t.truncate(wrongPart, never); err != nil {
 			return err
 		}
 	}

@@ -21,7 +21,7 @@ type aging struct {
 
 func newAging(t *testing.T, asKafka bool) *aging {
 	a := &aging{t: t, fs: vfs.FromHackpad(crashfs.New(), vfs.Options{}), clock: now}
-	a.cfg = partition.Config{NowMs: func() int64 { return a.clock }, Snapshots: true}
+	a.cfg = partition.Config{NowMs: func() int64 { return a.clock }}
 	a.cfg.SegmentBytes, a.cfg.RestartAsKafka = 100, asKafka
 	a.restart()
 	return a

@@ -254,7 +254,7 @@ func TestTheLagAndTheDirtyRatioHoldAPassBack(t *testing.T) {
 
 func TestSegmentsAreMergedWhileTheirOldSizesFit(t *testing.T) {
 	b, _ := openMemory(t, func(c *partition.Config) {
-		c.SegmentBytes, c.Snapshots = 2*int64(len(keyed(batch.NoProducer, now, "a=1"))), true
+		c.SegmentBytes, c.NoSnapshots = 2*int64(len(keyed(batch.NoProducer, now, "a=1"))), false
 	})
 	b.put("a=1 | a=2 | a=3 | a=4 | a=5 |").compact(forced)
 	b.wantSegments(0, 2, 4, 5)

@@ -9,7 +9,8 @@
 //	AdvanceHighWatermark  let readers see the batch
 //
 // The broker may skip Flush, and waits for the in-sync replicas before the last call. acks changes
-// when and what it answers, never what is written.
+// when and what it answers, never what is written. A program that uses the log by itself calls
+// Produce, which makes all three calls.
 //
 //	produce.go, sync.go       the first two calls
 //	read.go, lookup.go        reads below the high watermark
@@ -37,6 +38,5 @@
 //
 // # Frozen
 //
-// Produce, ReplicaGate and serve.go are a produce path without a broker. They are released and keep
-// working, but no program here uses them.
+// serve.go answers Produce requests without a broker. No program here uses it.
 package partition

@@ -39,7 +39,7 @@ func Example() {
 	check(err)
 	fmt.Printf("recovery: kept %d bytes, dropped %d\n", report.Kept, report.Dropped)
 
-	store(p, tea) // still a duplicate, because Open has read the sequence numbers from the log
+	store(p, tea) // still a duplicate, because Open has restored the producer's sequence numbers
 	store(p, rice)
 	printRecords(p)
 	check(p.Close())
@@ -64,13 +64,10 @@ func newBatch(sequence int32, value string) []byte {
 	return encoded
 }
 
-// store takes a batch through the three steps that come before an acknowledgement.
+// store appends a batch unless it is a duplicate, syncs it, and lets readers see it.
 func store(p *partition.Partition, encoded []byte) {
-	result := p.Append(encoded, partition.AcksLeader) // write it, unless it is a duplicate
+	result := p.Produce(encoded, partition.AcksLeader)
 	check(result.Err)
-	end := result.Last + 1
-	check(p.Flush(end))         // make it durable
-	p.AdvanceHighWatermark(end) // let readers see it
 	fmt.Printf("%v: offset %d\n", result.Verdict.Kind, result.Base)
 }
 

@@ -71,11 +71,13 @@ type broker struct {
 	trace *trace.Recorder
 }
 
-// open opens the partition in dir; edit, which may be nil, changes its configuration.
+// open opens the partition in dir with the demos' simple rules: defaults_test.go has the default
+// ones. edit, which may be nil, changes the configuration.
 func open(t testing.TB, fsys vfs.FS, dir string, edit func(*partition.Config)) *broker {
 	t.Helper()
 	b := &broker{t: t, fs: fsys, dir: dir, trace: &trace.Recorder{}}
-	b.cfg = partition.Config{TopicID: topic, NowMs: func() int64 { return now }}
+	b.cfg = partition.Config{TopicID: topic, NowMs: func() int64 { return now },
+		NoSnapshots: true, NoFencing: true}
 	b.cfg.Trace, b.cfg.Label = b.trace, dir
 	if edit != nil {
 		edit(&b.cfg)

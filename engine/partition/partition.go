@@ -30,24 +30,6 @@ var (
 	ErrFenced     = kerr.New(kerr.InvalidProducerEpoch, "producer fenced by a newer epoch")
 )
 
-// ReplicaGate is frozen: it keeps working, but new code should not use it. It says whether replicas
-// have everything up to an offset, for acks -1.
-//
-// Concurrency: called from many goroutines, outside every lock.
-//
-// Deprecated: only Partition.Produce asks a gate. For real replicas, use package scenario.
-type ReplicaGate interface {
-	Replicated(lastOffset int64) bool
-}
-
-// NoReplicas is the gate of a broker that stands alone: it always says no.
-//
-// Deprecated: see ReplicaGate.
-type NoReplicas struct{}
-
-// Replicated implements ReplicaGate.
-func (NoReplicas) Replicated(int64) bool { return false }
-
 // Config is what a partition needs to know. Only NowMs is required: Open fails without it.
 // OpenReadOnly accepts the zero Config.
 //
@@ -61,10 +43,9 @@ func (NoReplicas) Replicated(int64) bool { return false }
 //
 // TopicID, Index and LeaderEpoch are used as they are, so zero means partition 0 in epoch 0.
 //
-// Any other field that is zero turns its feature off. The partition then refuses compressed
-// batches, does not fence or expire producers, and ignores transactions. It always recognizes
-// duplicates. But without Snapshots or Transactions, Open restores only the producers of the last
-// segment that holds a batch.
+// With the other fields zero, the partition recognizes duplicates, also after a restart, and
+// refuses a producer's older epochs. It refuses compressed batches, never expires a producer, and
+// ignores transactions.
 type Config struct {
 	segment.Config
 
@@ -74,7 +55,7 @@ type Config struct {
 	LeaderEpoch     int32        // stamped on every batch
 	NowMs           func() int64 // the clock, in ms since 1970, for rolling, retention and expiry
 
-	// Gate is NoReplicas if it is nil.
+	// Gate is read only by Serve, and is NoReplicas if it is nil.
 	//
 	// Deprecated: see ReplicaGate.
 	Gate ReplicaGate
@@ -93,9 +74,14 @@ type Config struct {
 	// quota. It is called under the partition's lock.
 	Admit func(batch.Batch) error
 
-	// Kafka's rules for producer state, all off by default.
-	Snapshots bool // save the windows at each roll and on Close, and restore them on opening
-	Fencing   bool // refuse a batch whose epoch is below its producer's current one
+	// These turn Kafka's safeguards off, for a lesson that shows why they are needed.
+
+	// NoSnapshots does not save the producers' windows at each roll and on Close. Unless Transactions
+	// is set, Open then knows only the producers of the last segment that holds a batch.
+	NoSnapshots bool
+
+	// NoFencing accepts a batch whose epoch is below its producer's current one.
+	NoFencing bool
 
 	// ProducerIDExpirationMs, if positive, is when ExpireProducers forgets an idle producer. An
 	// unknown producer may then start at any sequence, because it may be one that has expired.
@@ -136,18 +122,20 @@ type Partition struct {
 
 	snapshotted int64 // the offset of the newest snapshot, or the log start; guarded by mu
 
+	finishRecovery func() error // what Open has left for TruncateTail, or nil; guarded by mu
+
 	pubMu     sync.RWMutex
 	published int64 // the high watermark
 	stable    stability
 }
 
-// Open opens the partition in dir, or begins it there, and rebuilds the producers' windows
-// from the last segment that holds a batch or, with Config.Snapshots or Config.Transactions, for
-// the whole log.
+// Open opens the partition in dir, or begins it there. It rebuilds the producers' windows from the
+// newest snapshot and the batches after it.
 //
 // dir is a path in fsys, such as "data/orders-0", and never an absolute one: see vfs.FS.
 //
-// A torn tail is left as it is: reads work, produces are refused until TruncateTail.
+// A torn tail is left as it is: reads work, produces are refused until TruncateTail. Until then
+// the snapshots and transaction indexes stay as they are too, since a salvage needs them.
 //
 // Errors: see segment.Open.
 func Open(fsys vfs.FS, dir string, cfg Config) (*Partition, error) {
@@ -166,9 +154,6 @@ func OpenReadOnly(fsys vfs.FS, dir string, cfg Config) (*Partition, error) {
 }
 
 func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error) {
-	if cfg.Gate == nil {
-		cfg.Gate = NoReplicas{}
-	}
 	p := &Partition{cfg: cfg, fs: fsys, dir: dir}
 	p.limits.Store(limitsOf(cfg))
 	p.txns.aborted = txnindex.New(fsys, dir)
@@ -176,7 +161,7 @@ func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error
 	// Which snapshot is valid depends on where the log ends, so the windows come after opening.
 	active := activeProducers{cleanStop: cfg.CleanStop}
 	observe := active.observe
-	restores := cfg.Snapshots || cfg.Transactions
+	restores := !cfg.NoSnapshots || cfg.Transactions
 	if !restores { // the windows come from a scan, which must not be skipped
 		observe, cfg.RestartAsKafka, cfg.CleanStop = p.table.Observe, false, false
 	} else if !cfg.RestartAsKafka {
@@ -218,6 +203,8 @@ func (p *Partition) rebuilt() {
 
 // TruncateTail recovers the partition: see segment.Log.TruncateTail. The windows are those
 // of the whole batches, which opening has read already.
+//
+// Errors: segment.ErrIntactBatches, with nothing changed, if intact batches follow the damage.
 func (p *Partition) TruncateTail() (segment.Report, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -225,6 +212,12 @@ func (p *Partition) TruncateTail() (segment.Report, error) {
 		return segment.Report{}, p.stopped
 	}
 	r, err := p.log.TruncateTail()
+	if finish := p.finishRecovery; err == nil && finish != nil {
+		p.finishRecovery = nil
+		if err = finish(); err != nil {
+			err = segment.ErrWrite.WithCause(err)
+		}
+	}
 	if errors.Is(err, segment.ErrWrite) {
 		p.stopped = ErrStopped.WithCause(err)
 	}
@@ -276,6 +269,13 @@ func (p *Partition) ActiveFile() (name string, size int64) { return p.log.Active
 // TornBytes gives how many bytes stand after the last whole batch.
 func (p *Partition) TornBytes() int64 { return p.log.TornBytes() }
 
+// LostSegments returns the segments that Open found missing: see segment.Log.LostSegments.
+func (p *Partition) LostSegments() []int64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.log.LostSegments()
+}
+
 // ProducerIDs gives the ids of the producers with a window, in the order in which they were
 // first seen.
 func (p *Partition) ProducerIDs() []int64 {
@@ -292,8 +292,8 @@ func (p *Partition) Window(id int64) (producer.Window, bool) {
 	return p.window(id)
 }
 
-// Close closes the files; it syncs no batch that was not answered. With Config.Snapshots it saves
-// the windows first, if the whole log is flushed.
+// Close closes the files; it syncs no batch that was not answered. It takes a snapshot first, if
+// the whole log is flushed and has no torn tail.
 func (p *Partition) Close() error {
 	p.closing.Store(true)
 	p.cleaning.Lock()
@@ -303,7 +303,7 @@ func (p *Partition) Close() error {
 	var err error
 	if p.stopped == nil {
 		p.stopped = ErrClosed
-		if end := p.log.End(); p.FlushedEnd() == end {
+		if end := p.log.End(); p.FlushedEnd() == end && p.log.TornBytes() == 0 {
 			err = p.snapshot(end)
 		}
 	}

@@ -33,14 +33,12 @@ type Result struct {
 
 func refused(err error) Result { return Result{Base: -1, Last: -1, Err: err} }
 
-// Produce runs Append, Flush and AdvanceHighWatermark, and for AcksAll asks Config.Gate. With
-// ErrNotEnough the batch was appended all the same.
+// Produce stores one batch: it appends the batch unless it is a duplicate, syncs it, and lets
+// readers see it. It is the call for a log without replicas, so every valid acks has that effect.
 //
 // Errors: those of Append and Flush.
-// Durability: everything answered without error survives a crash.
-//
-// Deprecated: the broker does not use it. Use package kafkaapi or scenario for a broker, or call
-// Append, Flush and AdvanceHighWatermark.
+// Durability: the batch survives a crash if Err is nil.
+// Concurrency: concurrent calls share one sync.
 func (p *Partition) Produce(records []byte, acks int16) Result {
 	r := p.Append(records, acks)
 	if r.Err != nil {
@@ -51,9 +49,6 @@ func (p *Partition) Produce(records []byte, acks int16) Result {
 		return r
 	}
 	p.AdvanceHighWatermark(p.FlushedEnd())
-	if acks == AcksAll && !p.cfg.Gate.Replicated(r.Last) {
-		r.Err = ErrNotEnough
-	}
 	return r
 }
 

@@ -24,7 +24,7 @@ const snapshotSuffix = ".snapshot"
 
 // takesSnapshots reports whether the producer state is saved. An open transaction and a fenced
 // epoch must outlive the batches that they come from.
-func (p *Partition) takesSnapshots() bool { return p.cfg.Snapshots || p.txns.used }
+func (p *Partition) takesSnapshots() bool { return !p.cfg.NoSnapshots || p.txns.used }
 
 // snapshot saves the producer state as that below offset, unless that is saved already. p.mu is
 // held.
@@ -151,10 +151,17 @@ func (p *Partition) restoreProducers(readOnly bool, active activeProducers) erro
 	if err != nil || readOnly {
 		return err
 	}
-	if err := p.removeFiles(obsolete); err != nil {
-		return err
+	finish := func() error {
+		if err := p.removeFiles(obsolete); err != nil {
+			return err
+		}
+		return p.saveRecovered(atBase)
 	}
-	return p.saveRecovered(atBase)
+	if p.log.TornBytes() > 0 { // the files may describe intact batches after the damage
+		p.finishRecovery = finish
+		return nil
+	}
+	return finish()
 }
 
 // loadNewestSnapshot replaces the producer state with that of the newest valid snapshot at or below

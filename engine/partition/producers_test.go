@@ -18,7 +18,7 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-func withSnapshots(c *partition.Config) { c.Snapshots = true }
+func withSnapshots(c *partition.Config) { c.NoSnapshots = false }
 
 func (b *broker) snapshotName(offset int64) string {
 	return path.Join(b.dir, segment.FileName(offset, ".snapshot"))
@@ -84,7 +84,7 @@ func TestOpeningReadOnlyKeepsAnObsoleteSnapshot(t *testing.T) {
 		atomicfile.Write(fsys, b.snapshotName(7), logtest.Snapshot(9))); err != nil {
 		t.Fatal(err)
 	}
-	p, err := partition.OpenReadOnly(fsys, b.dir, partition.Config{Snapshots: true})
+	p, err := partition.OpenReadOnly(fsys, b.dir, partition.Config{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -125,7 +125,7 @@ func (p *Partition) expireProducers() {
 // forgetProducers empties the producer state. The index of aborted transactions stays.
 func (p *Partition) forgetProducers() {
 	p.table = producer.NewTable()
-	p.table.Fencing, p.table.AnyFirstSequence = p.cfg.Fencing, p.cfg.ProducerIDExpirationMs > 0
+	p.table.Fencing, p.table.AnyFirstSequence = !p.cfg.NoFencing, p.cfg.ProducerIDExpirationMs > 0
 	p.txns = transactions{aborted: p.txns.aborted}
 }
 

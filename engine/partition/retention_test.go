@@ -23,7 +23,7 @@ var (
 // fivePerSegment configures segments of five one-record batches, and a clock that a test can move.
 func fivePerSegment(clock *int64, snapshots bool) func(*partition.Config) {
 	return func(c *partition.Config) {
-		c.SegmentBytes, c.Snapshots = 5*recordBytes, snapshots
+		c.SegmentBytes, c.NoSnapshots = 5*recordBytes, !snapshots
 		c.NowMs = func() int64 { return *clock }
 	}
 }

@@ -17,6 +17,24 @@ var (
 	ErrUnheard          = request.ErrUnheard
 )
 
+// ReplicaGate is frozen: it keeps working, but new code should not use it. It says whether replicas
+// have everything up to an offset, for acks -1.
+//
+// Concurrency: called from many goroutines, outside every lock.
+//
+// Deprecated: only Serve asks a gate. For real replicas, use package scenario.
+type ReplicaGate interface {
+	Replicated(lastOffset int64) bool
+}
+
+// NoReplicas is the gate of a broker that stands alone: it always says no.
+//
+// Deprecated: see ReplicaGate.
+type NoReplicas struct{}
+
+// Replicated implements ReplicaGate.
+func (NoReplicas) Replicated(int64) bool { return false }
+
 // Serve is frozen: it keeps working, but new code should not use it. It answers the requests on one
 // connection until it ends: see Conn.Serve.
 //
@@ -86,6 +104,9 @@ func (p *Partition) produceEntry(e *request.Entry, acks int16) {
 		r = p.refuse(ErrTwice)
 	default:
 		r = p.Produce(e.Records, acks)
+	}
+	if r.Err == nil && acks == AcksAll && (p.cfg.Gate == nil || !p.cfg.Gate.Replicated(r.Last)) {
+		r.Err = ErrNotEnough // the batch was appended all the same
 	}
 	e.Err, e.Base, e.Last, e.LogStart = r.Err, r.Base, r.Last, p.Start()
 }

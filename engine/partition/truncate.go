@@ -106,7 +106,7 @@ func (p *Partition) rewind(highWatermark int64) {
 // replayProducers rebuilds the windows from the newest snapshot, or else from the whole log.
 func (p *Partition) replayProducers() (err error) {
 	p.forgetProducers()
-	if p.cfg.Snapshots || p.cfg.Transactions {
+	if !p.cfg.NoSnapshots || p.cfg.Transactions {
 		err = p.restoreProducers(false, activeProducers{})
 	} else {
 		err = p.log.Replay(p.log.Segments()[0], p.table.Observe)

@@ -27,8 +27,8 @@ const txnDir = "orders-0"
 
 // The configurations of a scenario, whose other rules for producers are off, and of klog serve.
 var (
-	inScenario = partition.Config{Transactions: true}
-	inServe    = partition.Config{Transactions: true, Snapshots: true, Fencing: true,
+	inScenario = partition.Config{Transactions: true, NoSnapshots: true, NoFencing: true}
+	inServe    = partition.Config{Transactions: true,
 		ProducerIDExpirationMs: 1 << 40, Config: segment.Config{RestartAsKafka: true}}
 )
 

@@ -31,8 +31,8 @@ type Config struct {
 	// RestartAsKafka makes the files after a restart equal Kafka's. Close completes the active
 	// segment's time index, and the index interval is counted from the restart or a truncation. A
 	// segment without timestamps ages from its file's modification time, so the broker's clock must
-	// be the file system's. Open observes no older segment, so a partition ignores this without
-	// Snapshots or Transactions.
+	// be the file system's. Open observes no older segment, so a partition ignores this if
+	// it has neither snapshots nor transactions.
 	RestartAsKafka bool
 
 	// CleanStop says that the active segment's indexes are as Close left them with RestartAsKafka.
@@ -44,6 +44,10 @@ type Config struct {
 	// batches follow. That suits a log that a replica can restore, or whose power failed while
 	// several batches were unsynced.
 	CutIntactBatches bool
+
+	// KeepManifest lists the segments in a file, so that Open and klog verify notice a lost one. A
+	// log that has the file keeps it up to date even without this.
+	KeepManifest bool
 }
 
 func (c Config) withDefaults() (Config, error) {

@@ -13,9 +13,9 @@
 // that of an entry which points into a record's value in which a whole batch stands, with a
 // right CRC and the very offset of the entry.
 //
-// Other files in the directory are left alone, except those of a compaction (C1 to C4). The
-// partition keeps the .snapshot and .txnindex files. A directory has one writer at a time: on OS
-// files, Open locks it. OpenReadOnly needs no lock.
+// Other files in the directory are left alone, except those of a compaction (C1 to C4) and the
+// manifest (see manifest.go). The partition keeps the .snapshot and .txnindex files. A directory
+// has one writer at a time: on OS files, Open locks it. OpenReadOnly needs no lock.
 //
 // Differs from Kafka: it locks a whole data root, not each partition.
 //

@@ -28,9 +28,10 @@ type Log struct {
 	reconfigured atomic.Pointer[Config]
 
 	readOnly bool
-	unlock   *func() // nil if read-only; a pointer keeps Log comparable
+	unlock   func() // nil if read-only
 
 	unfinished *func() error // see Retry; belongs to the writer
+	manifest   manifest
 
 	// files is shared by a read for as long as it runs. Removing, replacing or cutting a segment
 	// takes it exclusively, before mu: an open file cannot be removed or renamed.
@@ -224,7 +225,7 @@ func (l *Log) roll(base int64) error {
 		return l.breakUnlessTransient(err)
 	}
 	l.cfg.emit(trace.Rolled{Base: base})
-	return nil
+	return l.breakUnlessTransient(l.saveManifest())
 }
 
 // seal completes the active segment's indexes, and syncs its log.
@@ -293,7 +294,7 @@ func (l *Log) Close() error {
 		}
 	}
 	if l.unlock != nil {
-		(*l.unlock)()
+		l.unlock()
 	}
 	return first
 }

@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strconv"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/trace"
@@ -43,7 +45,7 @@ func Open(fsys vfs.FS, dir string, cfg Config, observe func(batch.Batch)) (*Log,
 	if err != nil {
 		return nil, err
 	}
-	return open(&Log{fs: fsys, dir: dir, cfg: cfg, unlock: &unlock}, observe)
+	return open(&Log{fs: fsys, dir: dir, cfg: cfg, unlock: unlock}, observe)
 }
 
 // OpenReadOnly opens an existing log like Open, but locks, writes and syncs nothing. It sees the
@@ -81,6 +83,10 @@ func (l *Log) load(observe func(batch.Batch)) error {
 		}
 		return l.loadSegments(found, observe)
 	}
+	inManifest, err := l.readManifest(found)
+	if err != nil {
+		return err
+	}
 	if len(found) == 0 {
 		s, err := createSegment(l.fs, l.dir, 0, l.cfg)
 		if oserr.DiskFull(err) {
@@ -102,7 +108,10 @@ func (l *Log) load(observe func(batch.Batch)) error {
 		}
 		return err
 	}
-	return nil
+	if l.torn > 0 || slices.Equal(inManifest, l.manifestEntries()) {
+		return nil
+	}
+	return l.saveManifest()
 }
 
 // listed is a segment's log as the directory lists it.
@@ -112,7 +121,7 @@ type listed struct {
 }
 
 // listSegments returns the segments, ascending. A writer first finishes an interrupted swap, and a
-// reader sees the segments as if it were finished.
+// reader sees the segments as if it were finished. It also notes whether there is a manifest.
 func (l *Log) listSegments() ([]listed, error) {
 	entries, err := l.fs.ReadDir(l.dir)
 	for _, repair := range []func([]vfs.Entry) (bool, error){l.adoptKafkaSwap, l.recoverSwaps} {
@@ -132,6 +141,9 @@ func (l *Log) listSegments() ([]listed, error) {
 	for _, e := range entries { // sorted by name, so by base offset
 		if pending && e.Name == FileName(swap.Base, swapSuffix) {
 			found = append(found, listed{swap.Base, e.Size, true})
+		}
+		if e.Name == kafkafmt.ManifestFile && e.Regular {
+			l.manifest.exists = true
 		}
 		base, ok := ParseFileName(e.Name, LogSuffix)
 		if !e.Regular && (ok || isIndexName(e.Name)) {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"math"
 
 	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/trace"
@@ -31,6 +32,10 @@ func (l *Log) DeleteOldest(reason string) error {
 		return err
 	}
 	s := l.segs[0]
+	l.forgetLost(0, s.next)
+	if err := l.unlist(s.base, s.next); err != nil {
+		return err
+	}
 	l.files.Lock()
 	l.mu.Lock()
 	l.segs[0], l.segs = nil, l.segs[1:]
@@ -73,6 +78,10 @@ func (l *Log) ResetTo(offset int64) error {
 	if err := l.truncate(first.base); err != nil || offset == first.base {
 		return err
 	}
+	l.forgetLost(0, math.MaxInt64)
+	if err := l.unlist(0, math.MaxInt64); err != nil {
+		return err
+	}
 	if err := l.rebase(offset); err != nil {
 		return l.breakBy(err)
 	}
@@ -85,6 +94,10 @@ func (l *Log) truncate(offset int64) error {
 	s := l.segs[segmentOf(l.segs, offset)]
 	from := l.span(s).Size
 	idx, to, err := l.indexBelow(s, offset)
+	if err == nil {
+		l.forgetLost(offset, math.MaxInt64)
+		err = l.unlist(s.base+1, math.MaxInt64)
+	}
 	if err != nil {
 		return err
 	}

@@ -96,6 +96,11 @@ func (l *Log) Rewrite(base, end int64, filter func(batch.Batch) (batch.Batch, er
 			if err := l.Retry(); err != nil {
 				return err
 			}
+			if len(old) > 1 { // the first one keeps its name
+				if err := l.unlist(old[1].base, w.end); err != nil {
+					return err
+				}
+			}
 			err := l.complete(w.run)
 			if l.unfinished != nil && !w.committed { // the copy may be what fills the disk
 				return cmp.Or(l.complete(w.abandon), err)

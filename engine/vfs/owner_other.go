@@ -4,4 +4,4 @@ package vfs
 
 import "io/fs"
 
-func copyOwner(fs.File, fs.FileInfo) {}
+func copyOwner(fs.File, fs.FileInfo) (sameGroup bool) { return true }

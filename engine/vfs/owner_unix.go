@@ -10,9 +10,13 @@ import (
 )
 
 // copyOwner gives f the owner of like where the process may. Otherwise a repair under sudo would
-// leave files that the broker cannot open.
-func copyOwner(f hackpadfs.File, like fs.FileInfo) {
-	if stat, ok := like.Sys().(*syscall.Stat_t); ok {
-		_ = hackpadfs.ChownFile(f, int(stat.Uid), int(stat.Gid))
+// leave files that the broker cannot open. It returns false if f is left with another group.
+func copyOwner(f hackpadfs.File, like fs.FileInfo) (sameGroup bool) {
+	stat, ok := like.Sys().(*syscall.Stat_t)
+	if !ok {
+		return true
 	}
+	const keepUser = -1
+	return hackpadfs.ChownFile(f, int(stat.Uid), int(stat.Gid)) == nil ||
+		hackpadfs.ChownFile(f, keepUser, int(stat.Gid)) == nil
 }

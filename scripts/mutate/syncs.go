@@ -166,9 +166,23 @@ var syncMutations = []mutation{
 	{
 		name: "the tail's name is not synced",
 		edits: []edit{{"engine/inspect/tail.go",
-			"\t\terr = t.FS.SyncDir(path.Dir(f.name))\n", "\t\t_ = path.Dir(f.name)\n"}},
+			"err := t.FS.SyncDir(path.Dir(f.name));", "_, err := t.FS.Stat(path.Dir(f.name));"}},
 		packages: powerCuts,
 		run:      "RecoverOfAFile",
+	},
+	{
+		name: "a segment is deleted while the manifest lists it",
+		edits: []edit{{"engine/segment/remove.go",
+			"l.unlist(s.base, s.next)", "l.unlist(s.base, s.base)"}},
+		packages: powerCuts,
+		run:      "LookLost",
+	},
+	{
+		name: "the removal of a manifest is not synced",
+		edits: []edit{{"engine/segment/manifest.go",
+			"\t\t\terr = l.syncNames()\n", "\t\t\terr = nil\n"}},
+		packages: powerCuts,
+		run:      "LookLost",
 	},
 	{
 		name: "the cut of a recovered file is not synced",

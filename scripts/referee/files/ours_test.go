@@ -32,11 +32,12 @@ func (o *ourLog) open(clean bool) {
 				IndexIntervalBytes: s.int("index.interval.bytes"),
 				RollByTimestamp:    true, RestartAsKafka: asKafka, CleanStop: clean && asKafka},
 			NowMs:       func() int64 { return o.nowMs },
-			RequireKeys: s.policy("compact"), Snapshots: true, Fencing: true, Transactions: true,
+			RequireKeys: s.policy("compact"), Transactions: true,
 			ProducerIDExpirationMs: s.int(expirationMs)}))
 	if o.log.TornBytes() > 0 { // repaired as by klog serve
 		check(o.log.Close())
-		must(inspect.Recover(&inspect.Target{FS: fsys, Name: name, Label: name}, false, nil))
+		must(inspect.Repair(&inspect.Target{FS: fsys, Name: name, Label: name},
+			inspect.RepairOptions{CutIntactBatches: true})) // Kafka's rule
 		o.open(false)
 	}
 	o.deleteRecords(min(o.dir.logStart, o.log.LogEnd()))

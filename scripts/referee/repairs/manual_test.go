@@ -16,9 +16,9 @@ import (
 type item struct {
 	Type, File, Text, Reason, Was, Now string
 
-	Offset, NextOffset, Dropped, GoodBehind int64
-	ProducerID, FirstOffset                 int64
-	LastOffset                              *int64
+	Offset, NextOffset      int64
+	ProducerID, FirstOffset int64
+	LastOffset              *int64
 }
 
 // partition returns the directory of the data root that an item is about, or "".
@@ -36,7 +36,7 @@ type operator struct {
 	manual string
 
 	reports   map[string][]item // of the repairs, by partition
-	reindexed map[string]bool   // partitions
+	recovered map[string]bool   // partitions
 }
 
 // row is a row of the table in step 3.
@@ -53,12 +53,11 @@ var rows = []row{
 	{"a partition with no segment", `-\d+$`, "lost its last segment", nil},
 	{"a directory not named", `/lost\+found$`, "", each("mv DIRECTORY .")},
 	{"`log-start-offset-checkpoint`", `/log-start-offset-checkpoint$`, "", each("mv FILE FILE.cut")},
-	{"another `*-offset-checkpoint`", `(-checkpoint|\.snapshot)$`, "", each("mv FILE FILE.cut")},
+	{"another `*-offset-checkpoint`", `(-checkpoint|\.snapshot|/segment-manifest)$`, "", each("mv FILE FILE.cut")},
 	{"`partition.metadata`", `/partition\.metadata$`, "sets the partition aside",
 		each("cp data/orders-1/partition.metadata data/orders-0/")},
-	{"a `.log` or `.log.swap`", `\.log(\.swap)?$`, "", (*operator).repairLog},
-	{"an `.index`, `.timeindex` or `.txnindex`", `index(\.swap)?$`, "may have lost its tail",
-		(*operator).repairIndexes},
+	{"a `.log`, `.index`, `.timeindex` or `.txnindex`", `(\.log|index)(\.swap)?$`,
+		"may have lost its tail", (*operator).repairLog},
 }
 
 func readManual(t *testing.T) string {
@@ -129,37 +128,48 @@ func each(command string) func(*operator, []item) {
 	}
 }
 
-func (o *operator) repairLog(faults []item) {
-	preview, exit := o.try("klog recover data/orders-0 --dry-run", faults[0])
-	if exit == 0 {
-		cut := preview[len(preview)-1]
-		elsewhere := slices.ContainsFunc(faults, func(i item) bool { return i.File != cut.File })
-		if !elsewhere && cut.Dropped > 0 && cut.GoodBehind == 0 {
-			o.repair("klog recover data/orders-0", faults[0])
+// repairLog cuts a partition's tail or rebuilds its indexes. If that is refused or has been done, it
+// salvages the partition.
+func (o *operator) repairLog(found []item) {
+	partition := found[0].partition()
+	if !o.recovered[partition] {
+		o.recovered[partition] = true
+		if o.tryRepair("klog recover data/orders-0", found[0]) {
 			return
 		}
 	}
-	o.salvage(faults[0])
+	o.salvage(found[0])
 }
 
-func (o *operator) repairIndexes(found []item) {
-	if partition := found[0].partition(); o.reindexed[partition] {
-		o.salvage(found[0])
-	} else {
-		o.reindexed[partition] = true
-		o.repair("klog recover data/orders-0", found[0])
-	}
-}
-
+// salvage accepts the outcomes of transactions that klog cannot keep. The prediction checks them.
 func (o *operator) salvage(about item) {
-	o.repair("klog recover data/orders-0 --salvage salvaged-0", about)
+	const command = "klog recover data/orders-0 --salvage salvaged-0"
+	if !o.tryRepair(command, about) {
+		items := o.must(command+" --force", about)
+		if !slices.ContainsFunc(items, func(i item) bool { return i.Type == "transaction" }) {
+			o.t.Errorf("%s: only a change of outcome may need --force", about.File)
+		}
+		o.save(items, about)
+	}
 	o.must("mv data/orders-0 damaged-0", about)
 	o.must("mv salvaged-0 data/orders-0", about)
 }
 
-// repair runs a command and saves its report.
-func (o *operator) repair(command string, about item) {
-	o.reports[about.partition()] = append(o.reports[about.partition()], o.must(command, about)...)
+// tryRepair runs a command, and saves its report if it succeeds.
+func (o *operator) tryRepair(command string, about item) bool {
+	items, exit := o.try(command, about)
+	if exit != 0 {
+		return false
+	}
+	if slices.ContainsFunc(items, func(i item) bool { return i.Now != "" && i.Now != "open" }) {
+		o.t.Errorf("%s: %s has changed an outcome without --force", about.File, command)
+	}
+	o.save(items, about)
+	return true
+}
+
+func (o *operator) save(report []item, about item) {
+	o.reports[about.partition()] = append(o.reports[about.partition()], report...)
 }
 
 func (o *operator) must(command string, about item) []item {

@@ -134,7 +134,7 @@ func (s *stopped) repair(t *testing.T, checkpoints bool) {
 		start = 0 // as the manual warns
 	}
 	o := &operator{t: t, shell: s.shell(t, root), manual: readManual(t),
-		reports: map[string][]item{}, reindexed: map[string]bool{}}
+		reports: map[string][]item{}, recovered: map[string]bool{}}
 	outcomes := o.repairAll()
 	var ours recording.Facts
 	for n, result := range outcomes {
@@ -159,7 +159,7 @@ func (o *operator) repairAll() []outcome {
 	for n, d := range damages {
 		if d.cutFile != "" {
 			name := partitionName(n)
-			o.reports[name], _ = o.run("klog recover data/" + name + "/" + d.cutFile)
+			o.reports[name], _ = o.run("klog recover data/" + name + "/" + d.cutFile + " --force")
 		}
 	}
 	o.follow()

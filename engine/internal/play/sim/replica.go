@@ -117,7 +117,7 @@ func (r *Replica) Latest(readCommitted bool) int64 {
 }
 
 func (r *Replica) openReadOnly() (*partition.Partition, error) {
-	return partition.OpenReadOnly(r.reader(), r.dir(), partition.Config{})
+	return partition.OpenReadOnly(r.reader(), r.dir(), partition.Config{NoSnapshots: true})
 }
 
 // Batches returns the log from its start to its end, committed or not, also while the broker is

@@ -111,4 +111,15 @@ func (b *Broker) warnOfLostTail(p *Partition) {
 	}
 }
 
+// warnOfLostPartitions reports the partitions that had records at the clean stop, and are gone.
+func (b *Broker) warnOfLostPartitions() {
+	for _, name := range slices.Sorted(maps.Keys(b.root.lastStop)) {
+		topic, index, _ := parsePartitionName(name)
+		t, logEnd := b.cfg.Metadata.Topic(topic), b.root.lastStop[name].logEnd
+		if logEnd > 0 && (t == nil || int(index) >= len(t.Partitions())) {
+			b.warn("%s: its log is missing, but reached offset %d at the last stop", name, logEnd-1)
+		}
+	}
+}
+
 func (b *Broker) cleanStopFile() string { return path.Join(b.cfg.Dir, kafkafmt.CleanShutdownFile) }

@@ -20,7 +20,7 @@ import (
 // is named after the topic's id, and so needs no space on a full disk.
 //
 //  1. Create the marker, and sync. From here on the topic does not exist.
-//  2. Remove the topic's directories, and sync.
+//  2. Remove the topic's files and directories, and sync. Other people's files stay.
 //  3. Remove its line, and then the marker.
 //
 // A start that finds a marker continues at step 2.
@@ -131,7 +131,7 @@ func IsDeleted(err error) bool {
 // removePartitionDirs durably removes those of a topic's directories that still exist.
 func (b *Broker) removePartitionDirs(topic string, dirs ...string) (err error) {
 	for i := 0; i < len(dirs) && err == nil; i++ {
-		err = removeAll(b.cfg.FS, path.Join(b.cfg.Dir, dirs[i]))
+		err = b.removePartitionDir(dirs[i])
 	}
 	if err == nil {
 		err = b.syncDir(b.cfg.Dir)
@@ -142,23 +142,31 @@ func (b *Broker) removePartitionDirs(topic string, dirs ...string) (err error) {
 	return nil
 }
 
-// removeAll removes a directory with all that it holds. It does not follow links.
-func removeAll(fsys vfs.FS, dir string) error {
+// removePartitionDir removes a partition's files, and its directory if nothing else is in it. It
+// does not follow links.
+func (b *Broker) removePartitionDir(name string) error {
+	fsys, dir := b.cfg.FS, path.Join(b.cfg.Dir, name)
 	if e, err := fsys.Stat(dir); errors.Is(err, fs.ErrNotExist) || err == nil && !e.Dir {
 		return nil
 	}
 	files, err := fsys.ReadDir(dir)
-	for i := 0; i < len(files) && err == nil; i++ {
-		if name := path.Join(dir, files[i].Name); files[i].Dir {
-			err = removeAll(fsys, name)
-		} else {
-			err = fsys.Remove(name)
-		}
-	}
 	if err != nil {
 		return err
 	}
-	return fsys.Remove(dir)
+	var others []string
+	for _, f := range files {
+		if f.Dir || !kafkafmt.IsPartitionFile(f.Name) && f.Name != vfs.LockFileName {
+			others = append(others, f.Name)
+		} else if err := fsys.Remove(path.Join(dir, f.Name)); err != nil {
+			return err
+		}
+	}
+	if len(others) == 0 {
+		return fsys.Remove(dir)
+	}
+	b.warn("%s: the topic is deleted, but this directory stays, because it has files that the "+
+		"broker did not write, such as %.60q", name, others[0])
+	return b.syncDir(dir)
 }
 
 // resumeDeletions finishes the deletions that a crash interrupted, before any topic is opened. It

@@ -248,7 +248,8 @@ func TestAStartWarnsOnlyOfATransactionThatTheCoordinatorDoesNotKnow(t *testing.T
 	must(t, f.Close())
 	f.removeNewPartition(TransactionsTopic + "-0")
 	const advice = "abort --topic bills --partition 0 --start-offset 0"
-	if lines := warnings(); len(lines) != 1 || !strings.HasSuffix(lines[0], advice) {
+	if lines := warnings(); len(lines) != 2 || !strings.HasSuffix(lines[1], advice) ||
+		!strings.HasPrefix(lines[0], TransactionsTopic+"-0: its log is missing") {
 		t.Errorf("without it: %q", lines)
 	}
 }

@@ -111,8 +111,8 @@ func (b *Broker) logConfig(m *meta.Partition, s *meta.Settings) partition.Config
 		TopicID: m.Topic.ID, Index: m.Index, NowMs: c.NowMs,
 		MaxMessageBytes: s.MaxMessageBytes, RequireKeys: s.Compacts,
 		Decompress: c.Codec.Stored, Compress: c.Codec.Compress,
-		Snapshots: s.Snapshots, Fencing: s.Fencing, ProducerIDExpirationMs: s.ProducerIDExpirationMs,
-		Transactions: b.takesTransactions(),
+		NoSnapshots: !s.Snapshots, NoFencing: !s.Fencing,
+		ProducerIDExpirationMs: s.ProducerIDExpirationMs, Transactions: b.takesTransactions(),
 	}
 	if s.Snapshots { // or they grow for ever
 		cfg.ProducerIDExpirationMs = cmp.Or(s.ProducerIDExpirationMs,

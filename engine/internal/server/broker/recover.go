@@ -3,6 +3,7 @@ package broker
 import (
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 
 	"kaenlog/engine/internal/format/kafkafmt"
@@ -61,7 +62,18 @@ func (b *Broker) recoverPartition(m *meta.Partition) (*Partition, error) {
 	p.replica.LeadAlone(log, epochs)
 	m.Epoch = p.Epochs().Latest()
 	b.warnOfLostTail(p)
+	b.warnOfLostSegments(p)
 	return p, nil
+}
+
+// warnOfLostSegments reports the segments that somebody else has removed. The broker serves the
+// rest, since refusing to start would bring nothing back.
+func (b *Broker) warnOfLostSegments(p *Partition) {
+	for _, base := range p.Log.LostSegments() {
+		b.warn("%s: the segment %s is missing, with any records in it; stop the broker, and restore "+
+			"the file from a backup or accept the loss with %s", p.Name(),
+			segment.FileName(base, segment.LogSuffix), repairhint.Salvage(b.cfg.dir(p.Partition)))
+	}
 }
 
 // recoverLog opens a log. If it ends in damage, it repairs the log as klog recover does, which
@@ -71,7 +83,11 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 	if e, err := fsys.Stat(dir); err == nil && !e.Dir { // a link could lead out of the data root
 		return nil, errors.New("a file or a symbolic link has the name of the partition's directory")
 	}
-	cfg.CleanStop = b.stoppedCleanly(m.Name())
+	if _, err := fsys.Stat(path.Join(dir, kafkafmt.SalvageMarkerFile)); err == nil {
+		return nil, errors.New("a salvage into this directory did not finish, so it lacks records; " +
+			"put the original back, and salvage it again")
+	}
+	cfg.CleanStop, cfg.KeepManifest = b.stoppedCleanly(m.Name()), fsys.Durable()
 	log, err := partition.Open(fsys, dir, cfg)
 	if err != nil || log.TornBytes() == 0 {
 		return log, err

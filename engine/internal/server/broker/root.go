@@ -119,6 +119,7 @@ func (b *Broker) load(counts map[string]int64) error {
 		}
 		delete(stored, name)
 	}
+	b.warnOfLostPartitions()
 	clear(b.root.lastStop)
 	if len(stored) > 0 {
 		b.restoreTopicsFile()
@@ -172,7 +173,7 @@ func (b *Broker) listTopics() (map[string]int64, error) {
 		switch inside, err := b.cfg.FS.ReadDir(path.Join(b.cfg.Dir, f.Name)); {
 		case err != nil && named:
 			return nil, err
-		case !slices.ContainsFunc(inside, isSegment):
+		case !holdsALog(inside):
 		case named:
 			counts[name] = max(counts[name], int64(index)+1)
 		default:
@@ -190,6 +191,13 @@ func parsePartitionName(dir string) (topic string, index int32, ok bool) {
 	topic, index = dir[:max(dash, 0)], int32(n)
 	return topic, index, err == nil && kafkafmt.IsTopicName(topic) &&
 		dir == meta.PartitionName(topic, index)
+}
+
+// holdsALog reports whether a directory with these files has a segment, or has lost all of them.
+func holdsALog(files []vfs.Entry) bool {
+	return slices.ContainsFunc(files, func(f vfs.Entry) bool {
+		return isSegment(f) || f.Name == kafkafmt.ManifestFile
+	})
 }
 
 func isSegment(f vfs.Entry) bool {

@@ -199,7 +199,7 @@ func (b *Broker) openPartitions(partitions []*meta.Partition) error {
 	var created []string
 	// The highest index comes first: after a crash, it says how many there should be.
 	for _, m := range slices.Backward(partitions) {
-		if _, err := b.cfg.FS.Stat(b.cfg.dir(m)); errors.Is(err, fs.ErrNotExist) {
+		if b.isNew(m) {
 			created = append(created, b.cfg.dir(m))
 		}
 		p, err := b.recoverPartition(m)
@@ -219,6 +219,16 @@ func (b *Broker) openPartitions(partitions []*meta.Partition) error {
 	return nil
 }
 
+// isNew reports whether a partition has no log yet. Its directory may hold other people's files.
+func (b *Broker) isNew(m *meta.Partition) bool {
+	e, err := b.cfg.FS.Stat(b.cfg.dir(m))
+	if err != nil || !e.Dir {
+		return errors.Is(err, fs.ErrNotExist)
+	}
+	files, err := b.cfg.FS.ReadDir(b.cfg.dir(m))
+	return err == nil && !holdsALog(files)
+}
+
 // removeNewPartition removes a closed partition that was never written to. It needs no file
 // descriptor, since the lack of one may be why the partition is not wanted.
 func (b *Broker) removeNewPartition(dir string) {
@@ -227,6 +237,9 @@ func (b *Broker) removeNewPartition(dir string) {
 		segment.FileName(0, segment.IndexSuffix), segment.FileName(0, segment.TimeIndexSuffix),
 		vfs.LockFileName, ""} {
 		_ = b.cfg.FS.Remove(path.Join(dir, file)) // it may not have been created
+	}
+	if _, err := b.cfg.FS.Stat(dir); err == nil { // it holds other files
+		b.syncRemovals(dir)
 	}
 	// Or a crash could bring it back without the higher partitions, or without the topic's line.
 	b.syncRemovals(b.cfg.Dir)

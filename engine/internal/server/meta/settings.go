@@ -22,7 +22,7 @@ type Settings struct {
 	Partitions             int64 // of a new topic
 	MaxPartitions          int64 // of all topics together; zero is no limit
 	MaxLogBytes            int64 // of all logs together; zero is no limit
-	Snapshots, Fencing     bool  // see partition.Config
+	Snapshots, Fencing     bool  // see partition.Config's NoSnapshots and NoFencing
 	Transactions           bool  // likewise; not a setting, but set by Broker.EnableTransactions
 	ProducerIDExpirationMs int64 // without Snapshots, zero is never
 	AutoCreate             AutoCreate
