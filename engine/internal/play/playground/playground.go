@@ -191,11 +191,29 @@ func (p *playground) runAll(commands []*syntax.Command) {
 		if p.state.Read(c); p.stopped {
 			continue
 		}
+		if c.Name() != "config" {
+			p.followParserMode()
+		}
 		p.stopped = p.Run(c) != nil
 		if name := c.Name(); !p.stopped && (name == "producer" || c.Batch != nil) {
 			p.state.Epoch = int64(p.Model().Producer(c.Get("--from").Text).Epoch)
 		}
 	}
+	p.followParserMode()
+}
+
+// followParserMode configures the mode for which the parser has accepted the script's lines. The
+// session lacks it if the config line that names it has a typo, and so was skipped.
+func (p *playground) followParserMode() {
+	isKafka := p.Parser.IsKafkaMode()
+	if p.stopped || isKafka == p.IsKafkaMode() {
+		return
+	}
+	line := "config mode=step"
+	if isKafka {
+		line = "config mode=kafka"
+	}
+	p.stopped = p.Run(syntax.Lines(line)[0].Command) != nil
 }
 
 // press appends and runs the lines of a button or a flip, or else returns why it cannot.

@@ -24,6 +24,9 @@ type mode interface {
 	loads() (count int, rate int64)
 }
 
+// IsKafkaMode reports whether the config commands that have run select Kafka mode.
+func (s *Session) IsKafkaMode() bool { return s.config.Settings.KafkaMode }
+
 // chooseMode is called once, when config can no longer change the settings.
 func (s *runner) chooseMode() {
 	if s.config.Settings.KafkaMode {

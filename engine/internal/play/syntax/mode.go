@@ -59,6 +59,9 @@ func (m Mode) commandNames() (all []string) {
 // Mode returns the mode that the lines so far have chosen.
 func (p *Parser) Mode() Mode { return p.mode }
 
+// IsKafkaMode reports whether the lines so far have chosen Kafka mode.
+func (p *Parser) IsKafkaMode() bool { return p.mode == kafkaMode }
+
 // configured returns the config lines so far as one command.
 func (p *Parser) configured() *Command { return &Command{Values: p.configs} }
 
