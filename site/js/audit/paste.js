@@ -142,7 +142,7 @@ export class PasteView {
     const stripes = marks.map(({ line, kind }) =>
       ({ line, kind: kind === "fix" ? "error" : kind }));
     /** @param {{ target: HTMLTextAreaElement }} event */
-    const onbeforeinput = ({ target }) => { // changes belong to the text that they were made for
+    const onbeforeinput = ({ target }) => { // a link's client belongs to the link's text
       if (target.selectionEnd - target.selectionStart === target.value.length) audit.forget();
     };
     return h("div",

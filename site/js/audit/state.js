@@ -82,9 +82,13 @@ export class Audit {
     Object.assign(this, { client: "", steps: [] });
   }
 
-  /** @param {string} text */
+  /**
+   * Takes an edit. The changes were made for the text before it, and would override or fill in
+   * what the reader has now written, so they go.
+   * @param {string} text
+   */
   type(text) {
-    Object.assign(this, { text, marks: [] });
+    Object.assign(this, { text, marks: [], steps: [] });
     if (this.isEmpty) this.forget();
     this.invalidate();
     this.pool?.grow(); // the workers start while we wait for more typing
