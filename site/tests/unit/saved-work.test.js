@@ -40,6 +40,26 @@ test("two tabs keep one script each, however often they take turns", () => {
   assert.deepEqual(scriptsIn(storage), [null, "b3"]);
 });
 
+test("a script is replaced only together with its copy, however full the storage is", () => {
+  const [mine, theirs] = ["m".repeat(100), "t".repeat(100)];
+  for (let characters = 200; characters < 400; characters += 10) {
+    const storage = fakeStorage({}, { characters });
+    const { script } = workIn(storage);
+    script.save(mine);
+    script.replace(theirs);
+    assert.ok(scriptsIn(storage).includes(mine), `with room for ${characters}`);
+  }
+});
+
+test("a script that was cleared in the storage is not set aside afterwards", () => {
+  const storage = fakeStorage();
+  const { script } = workIn(storage);
+  script.save("mine");
+  for (const key of Object.keys(storage)) storage.removeItem(key);
+  script.replace(null);
+  assert.deepEqual({ ...storage }, {});
+});
+
 test("help that was opened in any tab stays opened", () => {
   const storage = fakeStorage();
   const [a, b] = [workIn(storage), workIn(storage)];

@@ -36,7 +36,7 @@ function open(options) {
 
 test("of overlapping runs the newest ends up current, and one in between never runs", async () => {
   const { session, store, requests, answerAll } = open();
-  const runs = [session.replay(), session.edit(RICE), session.edit(SOUP)];
+  const runs = [session.replay(), session.replace(RICE), session.replace(SOUP)];
   await answerAll();
   assert.deepEqual((await Promise.all(runs)).map((run) => run?.script), [TEA, undefined, SOUP]);
   assert.equal(requests.length, 2);
@@ -87,10 +87,10 @@ test("a press never overwrites typing, and a burst of typing is one Undo", async
 
 test("the late answer of a stopped run does not replace the next run's", async () => {
   const { session, controller, displays, waiting, answerAll } = open();
-  const stopped = session.edit(RICE);
+  const stopped = session.replace(RICE);
   controller.stop();
   assert.deepEqual([await stopped, controller.state, session.script], [null, "stopped", RICE]);
-  void session.edit(SOUP);
+  void session.replace(SOUP);
   waiting.reverse();
   await answerAll();
   assert.deepEqual(displays.map(({ run }) => run.script), [SOUP]);
@@ -114,14 +114,14 @@ test("a typo keeps the shown run, and a refused press keeps the script", async (
   session.press({ edit: "button", name: "thaw" });
   await answerAll();
   assert.deepEqual([refusals.length, session.script], [1, TEA]);
-  void session.edit("sned tea\n");
+  void session.replace("sned tea\n");
   await answerAll();
   assert.deepEqual([session.shown.script, session.errors[0].line], [TEA, 1]);
 });
 
 test("a press branches from a guide's playhead, and Undo restores the saved script", async () => {
   const { session, store, displays, send, answerAll } = open({ hasGuide: true });
-  void session.edit(SOUP);
+  void session.replace(SOUP);
   session.showGuided(TEA + TEA, { from: 0, to: 1 });
   await answerAll();
   assert.equal(store.text, SOUP);

@@ -44,7 +44,7 @@ test("a line's number leads to its start, and back", () => {
 });
 
 const LEVEL = { program: "start", solution: "solution" };
-const draftOn = (storage) => new Draft(LEVEL, workIn(storage));
+const draftOn = (storage) => new Draft(LEVEL, workIn(storage, { published: Object.values(LEVEL) }));
 
 test("a program is saved as it is typed, even an empty one", () => {
   const storage = fakeStorage();

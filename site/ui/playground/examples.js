@@ -4,6 +4,8 @@ import { h } from "../dom.js";
 
 /** @import { Uses } from "./types.js" */
 
+export const exampleScripts = () => Object.values(__KLOG_CONTENT__.examples);
+
 /**
  * Returns the name of the example that a script is, or "".
  * @param {string} script
@@ -30,7 +32,7 @@ export function openExample({ session, actions }, name) {
   if (!script) return;
   const subject = __KLOG_CONTENT__.subjects.find(({ examples }) => examples.includes(name));
   actions.feature(FEATURED[subject?.name ?? ""] ?? []);
-  void session.edit(script, { from: 0 });
+  void session.replace(script, { from: 0 });
 }
 
 /** @param {Uses<"t" | "session" | "actions">} parts */

@@ -81,7 +81,7 @@ export class Link {
     const { session, session: { script }, context: { host } } = this.#parts;
     const page = withoutShare(location.href);
     window.addEventListener("popstate", () => {
-      if (host.isConnected && location.href === page) void session.edit(script);
+      if (host.isConnected && location.href === page) void session.replace(script);
     }, { once: true });
   }
 }

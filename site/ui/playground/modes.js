@@ -1,36 +1,30 @@
-// The playground page's two modes. Each keeps its last script, so that switching loses nothing.
+// The playground page's two modes, and the script that each of them opens with.
 
 import { isRejected } from "../session/runs.js";
 import { exampleOf } from "./examples.js";
 
-/** @import { SavedScript } from "../saved/script.js" */
+/** @import { ElementWork } from "../saved/element-work.js" */
 /** @import { ScriptSession } from "../session/session.js" */
 /** @typedef {"kafka" | "steps"} Mode */
 
 export class Modes {
   #session;
-  #saved;
+  #work;
   #starts;
-  #stores;
-  #scripts;
   /** @type {Mode | null} */
   #current = null;
-  #keepsReplaced = false;
+  /** @type {{ mode: Mode, script: string | null } | null} what this tab has stored last */
+  #kept = null;
 
   /**
    * @param {ScriptSession} session
-   * @param {SavedScript} saved the session's store
+   * @param {ElementWork} work which has the session's store
    * @param {string} start the page's own script, which is in Kafka mode
    */
-  constructor(session, saved, start) {
-    const [kafka, steps] = [saved.forMode("kafka"), saved.forMode("steps")];
-    // Up to format version 3 there was one script, and only step mode.
-    if (kafka.text === null && steps.text === null) steps.save(saved.text);
+  constructor(session, work, start) {
     this.#session = session;
-    this.#saved = saved;
+    this.#work = work;
     this.#starts = { kafka: start, steps: "" };
-    this.#stores = { kafka, steps };
-    this.#scripts = { kafka: kafka.text ?? start, steps: steps.text ?? "" };
   }
 
   /** It is a guess until the engine has run the script. */
@@ -50,48 +44,64 @@ export class Modes {
   }
 
   /**
-   * Takes the mode of the script, if the engine has accepted it.
-   * @param {boolean} isKafka of the shown run
+   * Takes the mode of the script that has run, and stores both. A script with a typo stays in the
+   * mode that it was in, since the typo may be in the very words that name the mode.
    */
-  follow(isKafka) {
-    const { shown, script } = this.#session;
-    if (shown?.script !== script || isRejected(shown)) return;
-    this.#current = isKafka ? "kafka" : "steps";
-    if (script !== this.#scripts[this.#current]) this.#keep();
-  }
-
-  /**
-   * A script from another tab or a file is about to open. Only its run tells which mode's script it
-   * replaces, and that one must join the reader's others.
-   */
-  keepNextReplaced() {
-    this.#keepsReplaced = true;
+  follow() {
+    const { shown, answer, script } = this.#session;
+    if (!shown || !answer) return;
+    const hasRun = shown.script === script && answer.script === script;
+    const isAccepted = hasRun && !isRejected(answer);
+    if (hasRun && answer.controls.states.at(-1)?.isKafka) this.#current = "kafka";
+    else if (isAccepted) this.#current = "steps";
+    if (isAccepted) this.#keepScript();
+    this.#keepMode();
   }
 
   toggle() {
-    this.#keep(); // also a script with a typo, or one that another tab has replaced
+    this.#keepScript(); // also one with a typo
     this.#current = this.other;
-    void this.#session.edit(this.#scripts[this.#current]);
+    void this.#session.replace(this.#scriptOf(this.#current));
   }
 
   /** @returns {Mode} */
   #guess() {
     const { script } = this.#session;
-    const isKafkaExample = __KLOG_CONTENT__.kafkaMode.includes(exampleOf(script));
-    return isKafkaExample || script === this.#scripts.kafka ? "kafka" : "steps";
+    const { lastMode, script: saved } = this.#work;
+    if (script === saved.text && (lastMode === "kafka" || lastMode === "steps")) return lastMode;
+    const isKafka = [this.#starts.kafka, this.#scriptOf("kafka")].includes(script)
+      || __KLOG_CONTENT__.kafkaMode.includes(exampleOf(script));
+    return isKafka ? "kafka" : "steps";
   }
 
-  #keep() {
-    const { script } = this.#session;
-    const store = this.#stores[this.current];
-    this.#scripts[this.current] = script;
-    // A link's script is not saved until the reader changes it.
-    const isReaders = script === (this.#saved.text ?? this.#starts.kafka);
-    const isUntouched = script === this.start && store.text === null;
-    if (!isReaders || isUntouched) return;
-    const replaced = store.text;
-    store.save(script);
-    if (this.#keepsReplaced && replaced) store.addOther(replaced);
-    this.#keepsReplaced = false;
+  /** @param {Mode} mode */
+  #scriptOf(mode) {
+    return this.#work.scriptOf(mode) ?? this.#starts[mode];
+  }
+
+  /** A link's script is not the reader's until they change it. */
+  get #isReaders() {
+    return this.#session.script === (this.#work.script.text ?? this.#starts.kafka);
+  }
+
+  #keepMode() {
+    const work = this.#work;
+    if (this.#isReaders) work.keepLastMode(work.script.text === null ? null : this.current);
+  }
+
+  /** The mode's former script is set aside, unless the present one has grown out of it. */
+  #keepScript() {
+    const work = this.#work;
+    const { current: mode, other } = this;
+    const script = work.script.text;
+    const isKept = this.#kept?.mode === mode && this.#kept.script === script;
+    if (!this.#isReaders || isKept) return;
+    const former = work.scriptOf(mode);
+    const isOutgrown = this.#kept?.mode === mode && this.#kept.script === former;
+    if (former !== null && former !== script && !isOutgrown) work.script.setAside(former);
+    work.keepScriptOf(mode, script);
+    // A switch may have come before the run that told the script's mode.
+    if (work.scriptOf(other) === script) work.keepScriptOf(other, null);
+    this.#kept = { mode, script };
   }
 }

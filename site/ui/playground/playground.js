@@ -16,6 +16,7 @@ import { showRefusal, showRun } from "../show-run.js";
 import { BatchReader } from "./batch-reader.js";
 import { lazyBatchView } from "./bytes.js";
 import { embedLayout, sweepsLayout } from "./embed-layout.js";
+import { exampleScripts } from "./examples.js";
 import { exerciseLayout } from "./exercise-layout.js";
 import { Exercise } from "./exercise.js";
 import { GoalCheck } from "./goal-check.js";
@@ -76,7 +77,9 @@ export class Playground {
     this.#notice = notice;
     // The playground page is no lesson: a reader's script stays, whatever a first visit opens.
     const lesson = isPage ? { ...source, script: "" } : source;
-    const work = new ElementWork(addressOf(host, course), lesson);
+    const { script, setup, solution } = source;
+    const published = [script, setup, setup + solution, ...exampleScripts()];
+    const work = new ElementWork(addressOf(host, course), { ...lesson, published });
     const savedScripts = new SavedScripts({ t, context, source, work });
     const guide = source.steps[0] ? new AuthorGuide(source, work) : guides.get(host) ?? null;
     const session = new ScriptSession({ context, lesson: source, script: savedScripts.opening,

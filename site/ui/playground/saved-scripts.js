@@ -1,8 +1,8 @@
 // The saved script that a playground opens with, and the offers to open the reader's other ones.
 
-import { Confirmation } from "../confirmation.js";
-import { CODE, Disclosure, button, scroller } from "../controls.js";
+import { button } from "../controls.js";
 import { h } from "../dom.js";
+import { OtherScripts } from "../other-scripts.js";
 import { withSetup } from "../session/draft.js";
 
 /** @import { ScriptSession } from "../session/session.js" */
@@ -14,9 +14,7 @@ export class SavedScripts {
   #earlier;
   /** It opened with the reader's saved script, and has not been reset since. */
   #isResumed;
-  #othersPanel;
-  #deletion;
-  #onSwitch = () => {};
+  #others;
 
   /** @param {Uses<"t" | "context" | "source" | "work">} parts */
   constructor(parts) {
@@ -26,13 +24,7 @@ export class SavedScripts {
     this.opening = this.#withCurrentSetup(saved.text ?? source.script);
     this.#earlier = saved.earlier;
     this.#isResumed = this.opening !== source.script;
-    this.#othersPanel = new Disclosure(context.update);
-    this.#deletion = new Confirmation(parts.t, context.update);
-  }
-
-  /** @param {() => void} listener called before the reader switches to another script */
-  onSwitch(listener) {
-    this.#onSwitch = listener;
+    this.#others = new OtherScripts(parts.t, context.update);
   }
 
   noteReset() {
@@ -68,7 +60,7 @@ export class SavedScripts {
     return earlier !== null && h("p", { class: "row note" }, text,
       button(t("play.restore"), () => {
         this.#earlier = null;
-        void session.edit(this.#withCurrentSetup(earlier));
+        void session.replace(this.#withCurrentSetup(earlier));
       }));
   }
 
@@ -76,23 +68,9 @@ export class SavedScripts {
   #othersView(session) {
     const { t, work: { script: saved } } = this.#parts;
     const others = saved.others.filter((script) => script !== saved.text);
-    if (others.length === 0) return null;
-    const swap = (/** @type {string} */ script) => {
-      const replaced = saved.text;
-      this.#onSwitch();
-      void session.edit(this.#withCurrentSetup(script));
-      saved.removeOther(script);
-      if (replaced !== null) saved.addOther(replaced);
-    };
-    const title = t("play.others", { count: others.length });
-    const items = () => others.map((script) => [
-      scroller(title, h("pre", CODE, script)),
-      h("p", { class: "row" },
-        button(t("play.others.open"), () => swap(script), { isSingle: true }),
-        this.#deletion.trigger(script, t("play.others.delete"), { class: "tool" })),
-      this.#deletion.view(script, { question: t("confirm.delete.question"),
-        answer: t("confirm.delete"), action: () => saved.removeOther(script) }),
-    ]);
-    return this.#othersPanel.render(title, items, { class: "other-scripts" });
+    return this.#others.view(t("play.others", { count: others.length }), others, {
+      open: (script) => void session.replace(this.#withCurrentSetup(script)),
+      remove: (script) => saved.removeOther(script),
+    });
   }
 }

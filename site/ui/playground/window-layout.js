@@ -27,16 +27,15 @@ export class WindowLayout {
 
   /** @param {Panels} panels */
   constructor(panels) {
-    const { session, work, source, savedScripts } = panels.parts;
+    const { session, work, source } = panels.parts;
     this.#panels = panels;
-    this.#modes = new Modes(session, work.script, source.script);
-    savedScripts.onSwitch(() => this.#modes.keepNextReplaced());
+    this.#modes = new Modes(session, work, source.script);
   }
 
   render() {
     const panels = this.#panels;
     const { t, session, player, batches } = panels.parts;
-    this.#modes.follow(player.isTimed);
+    this.#modes.follow();
     const isTimed = player.recording ? player.isTimed : this.#modes.current === "kafka";
     const retry = !player.recording && panels.needsRun
       && h("div", { class: "controls" }, h("div", null, panels.runButton()));
@@ -78,7 +77,7 @@ export class WindowLayout {
     const panels = this.#panels;
     const { t, session, player } = panels.parts;
     const { start } = this.#modes;
-    const resetInMode = button(t("play.reset"), () => session.edit(start),
+    const resetInMode = button(t("play.reset"), () => session.replace(start),
       { part: "reset", class: "tool", disabled: session.script === start });
     return panels.script({
       tools: [panels.undoButton(), resetInMode, panels.shareButton()],

@@ -1,7 +1,9 @@
 // What the reader has done in one element: a script, guesses, hints, or an attempt at an incident.
 
 import { checksum } from "../checksum.js";
-import { attemptKey, elementKey, guessKey, heldKey, helpKey, stampKey } from "./keys.js";
+import {
+  attemptKey, elementKey, guessKey, heldKey, helpKey, lastModeKey, modeKey, stampKey,
+} from "./keys.js";
 import { addHelp, fixFields, parseAttempt, parseHelp } from "./records.js";
 import { SavedScript } from "./script.js";
 import { browserStore } from "./storage.js";
@@ -9,7 +11,14 @@ import { browserStore } from "./storage.js";
 /** @import { AttemptRecord, HelpRecord } from "./records.js" */
 /** @import { Store } from "./storage.js" */
 
-/** @typedef {{ script: string, goal: string, controls: string[], views: string[] }} Lesson */
+/**
+ * @typedef {object} Lesson
+ * @property {string} script
+ * @property {string} goal
+ * @property {string[]} controls
+ * @property {string[]} views
+ * @property {string[]} [published] the scripts that the page offers, such as a solution
+ */
 /**
  * @typedef {object} Address
  * @property {string} path of the page
@@ -81,7 +90,8 @@ export class ElementWork {
     /** @readonly */
     this.isCourse = address.isCourse;
     /** @readonly */
-    this.script = new SavedScript(store, { ...identity, route: address.route });
+    this.script = new SavedScript(store, { ...identity, route: address.route },
+      lesson.published ?? []);
   }
 
   /** A save has failed, so a reload would lose some of this work. */
@@ -107,6 +117,29 @@ export class ElementWork {
   /** @param {string} program */
   keepHeld(program) {
     this.#store.write(heldKey(this.#key), program);
+  }
+
+  /** On the playground page: the mode of the saved script, or null. */
+  get lastMode() {
+    return this.#store.read(lastModeKey(this.#key));
+  }
+
+  /** @param {string | null} mode */
+  keepLastMode(mode) {
+    this.#store.write(lastModeKey(this.#key), mode);
+  }
+
+  /**
+   * On the playground page: the script that a mode opens with, or null.
+   * @param {string} mode
+   */
+  scriptOf(mode) {
+    return this.#store.read(modeKey(this.#key, mode));
+  }
+
+  /** @type {(mode: string, script: string | null) => void} */
+  keepScriptOf(mode, script) {
+    this.#store.write(modeKey(this.#key, mode), script);
   }
 
   get attempt() {

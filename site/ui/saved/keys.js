@@ -21,13 +21,16 @@ export const elementKey = (path, name) => `${elementsPrefix(path)} ${name}`;
 /** @type {(element: string, mode: string) => string} the playground page's script for a mode */
 export const modeKey = (element, mode) => `${element} ${mode}`;
 
+/** @type {(element: string) => string} the mode in which the playground page's script was left */
+export const lastModeKey = (element) => `${element} mode`;
+
 /** @type {(script: string) => string} "VERSION ROUTE" of the lesson that a script belongs to */
 export const stampKey = (script) => `${script} for`;
 
 /** @type {(script: string, version: string) => string} the script for another version */
 export const versionKey = (script, version) => `${script} ${version}`;
 
-/** @type {(key: string) => string} a list of the values that another tab or a file had */
+/** @type {(key: string) => string} a list of the values that were set aside */
 export const othersKey = (key) => `${key} others`;
 
 /** @type {(element: string, version: string) => string} */

@@ -1,6 +1,6 @@
 // The reader's script in one element.
 
-import { modeKey, othersKey, stampKey, versionKey } from "./keys.js";
+import { othersKey, stampKey, versionKey } from "./keys.js";
 import { formatOthers, parseOthers } from "./records.js";
 
 /** @import { Store } from "./storage.js" */
@@ -9,7 +9,8 @@ import { formatOthers, parseOthers } from "./records.js";
  * An author may change a lesson and keep its id, so a stamp says which version the script belongs
  * to, and each version keeps its own. A script without a stamp belongs to any.
  *
- * A save replaces only the script that this tab has seen. Any other joins the list of `others`.
+ * `save` takes an edit, and overwrites only the script that this tab has seen. `replace` takes a
+ * different script, and overwrites none. What they leave is set aside, in the list of `others`.
  */
 export class SavedScript {
   #store;
@@ -17,6 +18,7 @@ export class SavedScript {
   #version;
   #route;
   #othersKey;
+  #published;
   #text;
 
   /**
@@ -25,14 +27,15 @@ export class SavedScript {
    * @param {string} place.key
    * @param {string} place.version a checksum of the lesson
    * @param {string} [place.route] tells apart the pages of a router that keeps them in the fragment
-   * @param {string} [place.element] the key of the element, if it has several scripts
+   * @param {string[]} published the scripts that the page offers anyway, which are never set aside
    */
-  constructor(store, { key, version, route = "", element = key }) {
+  constructor(store, { key, version, route = "" }, published) {
     this.#store = store;
     this.#key = key;
     this.#version = version;
     this.#route = route;
-    this.#othersKey = othersKey(element);
+    this.#othersKey = othersKey(key);
+    this.#published = ["", ...published].map((script) => script.trim());
     this.#text = this.#read();
   }
 
@@ -47,28 +50,45 @@ export class SavedScript {
     return isSamePage && this.#read() === null ? this.#store.read(this.#key) : null;
   }
 
-  /** The scripts from other tabs and from merged files. */
+  /** The scripts that were replaced, and those from other tabs and merged files, oldest first. */
   get others() {
     return parseOthers(this.#store.read(this.#othersKey));
   }
 
-  /**
-   * Returns the script that the playground page keeps for one of its modes.
-   * @param {string} mode
-   */
-  forMode(mode) {
-    const element = this.#key;
-    return new SavedScript(this.#store, { key: modeKey(element, mode), version: "1", element });
+  /** @param {string | null} script an edit of `text`; null removes it */
+  save(script) {
+    this.#write(script, this.#text);
   }
 
-  /** @param {string | null} script null removes it */
-  save(script) {
+  /** @param {string | null} script takes the place of the stored one, which is set aside */
+  replace(script) {
+    this.#write(script, null);
+  }
+
+  /** @param {string} script which joins the others */
+  setAside(script) {
+    if (!this.#isWork(script)) return;
+    this.#store.update(this.#othersKey, (text) => formatOthers([...parseOthers(text), script]));
+  }
+
+  /** @param {string} script one of the others */
+  removeOther(script) {
+    this.#store.update(this.#othersKey,
+      (text) => formatOthers(parseOthers(text).filter((other) => other !== script)));
+  }
+
+  /**
+   * Stores the script and the others together, so that a full storage keeps what it had.
+   * @param {string | null} script
+   * @param {string | null} superseded an earlier state of that script, which need not be kept
+   */
+  #write(script, superseded) {
     const key = this.#key;
     const version = this.#version;
     const stamped = this.#stamp().version;
     const stored = this.#read();
-    const others = [...this.others, ...stored === null ? [] : [stored]]
-      .filter((other) => other !== this.#text && other !== script);
+    const others = [...this.others, ...stored !== null && this.#isWork(stored) ? [stored] : []]
+      .filter((other) => other !== superseded && other !== script);
 
     const entries = new Map([[this.#othersKey, formatOthers(others)]]);
     if (stamped === version || script !== null) {
@@ -81,15 +101,9 @@ export class SavedScript {
     this.#text = script;
   }
 
-  /** @param {string} script which joins the others */
-  addOther(script) {
-    this.#store.update(this.#othersKey, (text) => formatOthers([...parseOthers(text), script]));
-  }
-
-  /** @param {string} script one of the others */
-  removeOther(script) {
-    this.#store.update(this.#othersKey,
-      (text) => formatOthers(parseOthers(text).filter((other) => other !== script)));
+  /** @param {string} script */
+  #isWork(script) {
+    return !this.#published.includes(script.trim());
   }
 
   #stamp() {

@@ -2,12 +2,14 @@
 
 /**
  * Where the reader's script is kept. The author's own is kept as null.
- * @typedef {{ readonly text: string | null, save(script: string | null): void }} ScriptStore
+ * @typedef {Pick<import("../saved/script.js").SavedScript, "text" | "save" | "replace">}
+ *   ScriptStore
  */
 /**
  * What Undo returns to.
  * @typedef {object} Earlier
  * @property {string} script
+ * @property {boolean} wasReplaced a different script took its place, and not an edit of it
  * @property {{ step: number, saved: string | null }} [guided] for a guide's script: the playhead,
  *   and the reader's own script
  * @property {(() => void) | undefined} [rewind] shows that state again, ahead of the replay
@@ -32,6 +34,8 @@ export class Draft {
   #original;
   #script;
   #isGuided;
+  /** The next script to be saved is no edit of the saved one, which must then be set aside. */
+  #isDetached = false;
   #store;
   #onSave;
   /** @type {Earlier[]} */
@@ -69,6 +73,12 @@ export class Draft {
   show(script, isGuided) {
     this.#script = script;
     this.#isGuided = isGuided;
+    this.detach();
+  }
+
+  /** Has the next save set the saved script aside. */
+  detach() {
+    this.#isDetached = true;
   }
 
   /**
@@ -77,28 +87,32 @@ export class Draft {
    * @param {string | null} saved what to keep in the store
    */
   save(script, saved = script === this.#original ? null : script) {
-    this.show(script, false);
-    this.#store?.save(saved);
+    if (this.#isDetached) this.#store?.replace(saved);
+    else this.#store?.save(saved);
+    this.#script = script;
+    this.#isGuided = false;
+    this.#isDetached = false;
     this.#onSave();
   }
 
   /**
    * Lets Undo return to the present script.
    * @param {number} step at the playhead
-   * @param {Earlier["rewind"]} [rewind]
+   * @param {Partial<Pick<Earlier, "rewind" | "wasReplaced">>} [how]
    */
-  remember(step, rewind) {
-    const script = this.#script;
+  remember(step, { rewind, wasReplaced = false } = {}) {
+    const earlier = { script: this.#script, wasReplaced };
     const guided = { step, saved: this.#store?.text ?? null };
-    this.#history.push(this.#isGuided ? { script, guided } : { script, rewind });
+    this.#history.push(this.#isGuided ? { ...earlier, guided } : { ...earlier, rewind });
   }
 
   /** Goes back to the last script that was remembered, and returns the step to show. */
   undo() {
-    const { script, guided, rewind } = this.#history.pop() ?? { script: this.#script };
+    const { script = this.#script, wasReplaced, guided, rewind } = this.#history.pop() ?? {};
     rewind?.();
+    if (wasReplaced) this.detach();
     this.save(script, guided?.saved);
-    this.#isGuided = guided !== undefined;
+    if (guided) this.show(script, true);
     return guided?.step ?? Infinity;
   }
 }

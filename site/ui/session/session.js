@@ -17,6 +17,9 @@ import { Runs, resultOf } from "./runs.js";
 
 const TYPING_MS = 300;
 
+/** @param {string} text */
+const withoutLastLine = (text) => text.slice(0, text.trimEnd().lastIndexOf("\n") + 1);
+
 export class ScriptSession {
   #context;
   #lesson;
@@ -115,10 +118,10 @@ export class ScriptSession {
   }
 
   /**
-   * Replaces the script and runs it.
+   * Runs a different script. The reader's own is set aside.
    * @param {string} script
    */
-  edit(script, range = END) {
+  replace(script, range = END) {
     this.#leave(script !== this.script);
     this.#draft.save(withSetup(this.#lesson.setup, script));
     return this.replay(range);
@@ -203,6 +206,10 @@ export class ScriptSession {
     call.signal.throwIfAborted();
     if (this.presses[0] !== first || this.script !== script) return;
     this.#presses.removeFirst();
+    // A press in the past drops the later lines. If it only shortens the last wait, it is an edit.
+    const isCut = edit.atMs !== undefined && "script" in reply
+      && !reply.script.startsWith(withoutLastLine(script));
+    if (isCut) this.#draft.detach();
     if (this.#activeClock) this.#activeClock.accept(edit.edit, reply);
     else if ("refusal" in reply) this.#hooks.onRefusal(reply.refusal);
     else this.#acceptPress(edit.edit, reply);
@@ -214,7 +221,7 @@ export class ScriptSession {
    * @param {{ isUndoable: boolean, rewind: (() => void) | undefined, isUnsaved?: boolean }} how
    */
   advance(reply, { isUndoable, rewind, isUnsaved }) {
-    if (isUndoable) this.#draft.remember(this.stepsBegun, rewind);
+    if (isUndoable) this.#draft.remember(this.stepsBegun, { rewind });
     if (isUnsaved) {
       this.#draft.show(reply.script, false);
       this.#context.update();
@@ -332,7 +339,8 @@ export class ScriptSession {
    * @param {boolean} isUndoable
    */
   #leave(isUndoable) {
-    if (isUndoable) this.#draft.remember(this.stepsBegun);
+    if (isUndoable) this.#draft.remember(this.stepsBegun, { wasReplaced: true });
+    this.#draft.detach();
     this.#presses.clear();
   }
 

@@ -11,7 +11,7 @@ export class Draft {
   #linked = null;
 
   /**
-   * @param {Pick<Level, "program" | "solution">} level
+   * @param {Pick<Level, "program">} level
    * @param {ElementWork} work
    */
   constructor(level, work) {
@@ -45,17 +45,13 @@ export class Draft {
   /** @param {string} text the reader's edit of the present text */
   type(text) {
     if (this.isLinked) this.replace(text);
-    else this.#save(text);
+    else this.#work.script.save(this.#stored(text));
   }
 
   /** @param {string} text becomes the reader's own */
   replace(text) {
-    const replaced = this.#own;
     this.#linked = null;
-    this.#save(text);
-    const { program, solution } = this.#level;
-    const canBeHadAgain = [text, program, solution].includes(replaced) || replaced.trim() === "";
-    if (!canBeHadAgain) this.#work.script.addOther(replaced);
+    this.#work.script.replace(this.#stored(text));
   }
 
   /** @param {string | null} text of a link; null returns to the reader's own */
@@ -74,7 +70,7 @@ export class Draft {
   }
 
   /** @param {string} text */
-  #save(text) {
-    this.#work.script.save(text === this.#level.program ? null : text);
+  #stored(text) {
+    return text === this.#level.program ? null : text;
   }
 }

@@ -1,9 +1,9 @@
 // The card with the reader's program: the editor, its tools, and the programs that are set aside.
 
-import { Confirmation } from "../confirmation.js";
-import { CODE, Disclosure, button, notSavedView, scroller } from "../controls.js";
+import { Disclosure, button, notSavedView } from "../controls.js";
 import { h } from "../dom.js";
 import { copyBox } from "../export.js";
+import { OtherScripts, offerView } from "../other-scripts.js";
 import { shareLink, withoutShare } from "../share-link.js";
 import { ICONS } from "./icons.js";
 
@@ -26,8 +26,7 @@ export class ProgramPanel {
   /** @type {"language" | "share" | ""} what is open above the editor */
   #opened = "";
   #heldFold;
-  #othersFold;
-  #deletion;
+  #others;
 
   /**
    * @param {Translate} t
@@ -41,8 +40,7 @@ export class ProgramPanel {
     this.#draft = draft;
     this.#hooks = hooks;
     this.#heldFold = new Disclosure(hooks.update);
-    this.#othersFold = new Disclosure(hooks.update);
-    this.#deletion = new Confirmation(t, hooks.update);
+    this.#others = new OtherScripts(t, hooks.update);
   }
 
   /**
@@ -90,30 +88,17 @@ export class ProgramPanel {
   }
 
   #heldView() {
+    const t = this.#t;
     const { held } = this.#draft;
-    const title = this.#t("workshop.held");
-    return held !== null && this.#heldFold.render(title, () => this.#offer(title, held),
+    const title = t("workshop.held");
+    return held !== null && this.#heldFold.render(title,
+      () => offerView(t, { title, script: held, open: this.#hooks.onReplace }),
       { class: "other-scripts" });
   }
 
   #othersView() {
-    const t = this.#t;
     const { others } = this.#draft;
-    const title = t("workshop.others", { count: others.length });
-    const offers = () => others.map((program) => [
-      this.#offer(title, program,
-        this.#deletion.trigger(program, t("play.others.delete"), { class: "tool" })),
-      this.#deletion.view(program, { question: t("confirm.delete.question"),
-        answer: t("confirm.delete"), action: () => this.#draft.forget(program) }),
-    ]);
-    return others.length > 0 && this.#othersFold.render(title, offers, { class: "other-scripts" });
-  }
-
-  /** @type {(title: string, program: string, extra?: Child) => Child} */
-  #offer(title, program, extra) {
-    const open = () => this.#hooks.onReplace(program);
-    return [scroller(title, h("pre", CODE, program)),
-      h("p", { class: "row" },
-        button(this.#t("play.others.open"), open, { isSingle: true }), extra)];
+    return this.#others.view(this.#t("workshop.others", { count: others.length }), others,
+      { open: this.#hooks.onReplace, remove: (program) => this.#draft.forget(program) });
   }
 }

@@ -60,7 +60,8 @@ export class Workshop {
     this.#context = context;
     this.#t = t;
     this.#level = level;
-    this.#work = new ElementWork(context.address, SAVED_AS);
+    this.#work = new ElementWork(context.address,
+      { ...SAVED_AS, published: [level.program, level.solution] });
     this.#draft = new Draft(level, this.#work);
     this.#session = new WorkshopSession(t, level, judge, update);
     this.#editor = new ProgramEditor(t, host, {
