@@ -3,17 +3,20 @@
 import styles from "../../css/inspector.css";
 import { adoptStyles } from "../../embed/host-page.js";
 import { bytesView } from "../../ui/batch-view.js";
-import { Controller } from "../../ui/controller.js";
+import { Controller, IDLE } from "../../ui/controller.js";
 import { CODE, button, select, statusLine, stopButton, table } from "../../ui/controls.js";
 import shellStyles from "../../ui/css/shell.css";
 import { h, render } from "../../ui/dom.js";
-import { download } from "../../ui/export.js";
 import { views } from "../../ui/views.js";
 import { workerEngine } from "../worker-engine.js";
+import { droppedFiles } from "./dropped-files.js";
+import { repairView } from "./repair-view.js";
 import { blocksView, tornView } from "./segment-view.js";
+import { verdictOf } from "./verdict.js";
 
 /** @import { Method } from "../../runtime/internal.js" */
 /** @import { Call, Outcome, Translate } from "../../ui/types.js" */
+/** @import { Choice } from "./dropped-files.js" */
 /** @import { BatchDetail, BatchPage, Report, Segment } from "./report.js" */
 
 const SAMPLES = ["sound", "torn", "corrupt"];
@@ -36,7 +39,7 @@ class Inspector {
     /** @type {Report | null} */
     this.report = null;
     /** @type {Outcome} */
-    this.summary = { state: "idle", words: "" };
+    this.summary = IDLE;
     /** @type {{ segment: Segment, pos: number, page: BatchPage } | null} */
     this.shown = null;
     /** @type {BatchDetail | null} */
@@ -49,8 +52,8 @@ class Inspector {
     window.addEventListener("drop", (event) => {
       event.preventDefault();
       if (event.dataTransfer) {
-        const files = droppedFiles(event.dataTransfer);
-        this.open(() => files);
+        const choice = droppedFiles(event.dataTransfer);
+        this.open(() => choice);
       }
     });
     this.render();
@@ -74,26 +77,31 @@ class Inspector {
       /** @type {{ name: string, hex: string }} */
       const { name, hex } = await this.call("sample", [kind], call);
       const bytes = Uint8Array.from(hex.match(/../g) ?? [], (digits) => parseInt(digits, 16));
-      return [new File([bytes], name)];
+      return { files: [new File([bytes], name)], folders: [] };
     });
   }
 
-  /** @param {(call: Call) => File[] | Promise<File[]>} choose */
+  /** @param {(call: Call) => Choice | Promise<Choice>} choose */
   open(choose) {
     this.controller.stop();
     void this.controller.run(async (call) => {
-      const files = await choose(call);
-      if (files.length === 0) return this.summary;
+      const { files, folders } = await choose(call);
+      call.signal.throwIfAborted();
+      if (files.length + folders.length === 0) return this.summary;
       this.report = this.shown = this.detail = this.torn = null;
-      /** @type {Report} */
-      const report = await this.call("report", [files], call);
-      const { faults, segments } = report;
-      Object.assign(this, { files, report });
+      this.summary = IDLE;
+      /** @type {Report | null} */
+      const report = files.length > 0 ? await this.call("report", [files], call) : null;
+      const { faults = 0, unchecked = [], segments = [] } = report ?? {};
+      const summary = verdictOf(this.t, { faults, checked: files.length - unchecked.length,
+        unchecked: [...unchecked, ...folders] });
+      Object.assign(this, { files, report, summary });
       const segment = segments.find(({ repair }) => repair) ?? segments[0];
-      if (segment) await this.loadPage(segment, 0, call);
-      if (segment) await this.loadTornBatch(report, segment, call);
-      return this.summary = { state: faults ? "differs" : "same", words: this.t(
-        faults ? "inspect.damaged" : "inspect.healthy", { faults, files: files.length }) };
+      if (report && segment) {
+        await this.loadPage(segment, 0, call);
+        await this.loadTornBatch(report, segment, call);
+      }
+      return summary;
     });
   }
 
@@ -151,7 +159,7 @@ class Inspector {
     const { t, controller, report, shown, detail } = this;
     const onchange = (/** @type {any} */ { target }) => {
       const files = [...target.files];
-      this.open(() => files);
+      this.open(() => ({ files, folders: [] }));
       target.value = ""; // so that the same file can be chosen again
     };
     render(this.root, h("div", { class: "ui inspector" },
@@ -185,8 +193,8 @@ class Inspector {
           && segments.some(({ file }) => file.file === item.file && +item.pos < +file.size)
           && button(t("inspect.show"), () => this.showBatch(item.file, +item.pos),
             { class: "link" }),
-          item.type === "fault" && torn?.batch.file === item.file && torn.batch.pos === +item.pos
-          && tornView(t, torn)))),
+          item.type === "fault" && torn && torn.batch.file === item.file
+          && torn.batch.pos === +item.pos && tornView(t, torn)))),
       findingCount > findings.length
         && h("p", null, t("inspect.more", { count: findingCount - findings.length })),
     ];
@@ -197,13 +205,7 @@ class Inspector {
     const { t } = this;
     return segments.some(({ repair }) => repair) && [
       h("h2", null, t("inspect.repairs")),
-      segments.map(({ file: { file }, repair }) => repair && h("p", { class: "repair" },
-        h("code", CODE, file), " ", "refused" in repair ? t("inspect.refused", repair)
-          : repair.droppedBytes === 0 ? t("inspect.no-repair") : [t("inspect.repair", repair), " ",
-            repair.laterSegments > 0 && `${t("inspect.hole")} `,
-            button(t("inspect.download"), () =>
-              download(file, this.file(file).slice(0, repair.repairedSize)), { class: "primary" }),
-          ])),
+      segments.map(({ file, repair }) => repair && repairView(t, this.file(file.file), repair)),
     ];
   }
 
@@ -242,27 +244,3 @@ class Inspector {
  */
 const faultsOf = ({ findings }, name) =>
   findings.flatMap((item) => item.type === "fault" && item.file === name ? [item] : []);
-
-/**
- * Returns the dropped files, with those directly inside a dropped folder.
- * @param {DataTransfer} transfer
- */
-async function droppedFiles({ items }) {
-  // The items are only readable until the event handler returns.
-  const dropped = [...items].map((item) => [item.webkitGetAsEntry(), item.getAsFile()]);
-  /** @type {File[]} */
-  const files = [];
-  for (const [entry, file] of /** @type {[any, File | null][]} */ (dropped)) {
-    if (!entry?.isDirectory) {
-      if (file) files.push(file);
-      continue;
-    }
-    const reader = entry.createReader();
-    for (let some; (some = await new Promise((...ends) => reader.readEntries(...ends))).length;) {
-      for (const child of some) {
-        if (child.isFile) files.push(await new Promise((...ends) => child.file(...ends)));
-      }
-    }
-  }
-  return files;
-}

@@ -11,6 +11,8 @@ export interface Report {
   /** at most 200 */
   findings: (FaultItem | GapItem | NoteItem | { type: "intact"; file: string; pos: Integer })[];
   segments: Segment[];
+  /** the names of the files that could not be checked */
+  unchecked: string[];
 }
 
 export interface Segment {
@@ -20,7 +22,9 @@ export interface Segment {
   /** a sparse index of the batches' positions */
   index: { number: number; pos: number; baseOffset: Integer }[];
   repair: null | { refused: string }
-    | { repairedSize: number; droppedBytes: number; droppedBatches: number; laterSegments: number };
+    /** a cut would lose intact batches; salvage and force are commands */
+    | { intactBatches: number; salvage: string; force: string }
+    | { repairedSize: number; droppedBytes: number; laterSegments: number };
 }
 
 export interface BatchPage {

@@ -41,11 +41,32 @@ test("a damaged segment is reported, and never uploaded @smoke", async ({ page, 
     .toMatch(/^[^,]*inspector[^,]*$/);
 });
 
-test("the repaired segment ends before the damaged batch @smoke", async ({ page, site }) => {
+test("a torn tail is cut, and intact batches are not @smoke", async ({ page, site }) => {
   const { element, choose } = await open({ page, site });
+  const downloadButton = element.getByRole("button", { name: t("inspect.download") });
+  await choose(segment.subarray(0, 600));
+  expect(await download(downloadButton)).toEqual({ name: NAME, data: segment.subarray(0, 502) });
   await choose(damaged);
-  expect(await download(element.getByRole("button", { name: t("inspect.download") })))
-    .toEqual({ name: NAME, data: segment.subarray(0, 502) });
+  await expect(element.getByRole("textbox", { name: t("inspect.salvage") }))
+    .toHaveValue("klog recover DIR --salvage NEW");
+  await expect(downloadButton).toHaveCount(0);
+});
+
+test("any choice of files gets a verdict on what was checked", async ({ page, site }) => {
+  const { element, input, status } = await open({ page, site });
+  const choose = (files) => input.setInputFiles(
+    files.map(([name, buffer]) => ({ name, buffer, mimeType: "text/plain" })));
+  const [index, timeIndex] = ["index", "timeindex"].map((suffix) => NAME.replace("log", suffix))
+    .map((name) => [name, Buffer.alloc(0)]);
+  await choose([["good.log", segment], ["torn.log", segment.subarray(0, 600)]]);
+  await expect(status).toHaveText(t("inspect.damaged", { faults: 1, files: 2 }));
+  await choose([index, timeIndex]);
+  await expect(status).toContainText(t("inspect.nothing"));
+  await choose([[NAME, segment], [NAME, damaged]]);
+  await expect(element.getByRole("alert")).toContainText("one partition at a time");
+  await choose([[NAME, segment], ["backup", damaged]]);
+  await expect(status).toHaveText(
+    `${t("inspect.partly", { files: 1 })} ${t("inspect.unchecked", { names: "backup" })}`);
 });
 
 test("a torn sample shows its fault and bytes before the repair", async ({ page, site }) => {

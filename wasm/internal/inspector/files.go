@@ -34,8 +34,9 @@ type File struct {
 type dir struct {
 	vfs.FS // rejects writes
 	files  map[string]*source
-	chunks []chunk // least recently used first
-	err    error   // the first read error, which a walk may report as a mere fault
+	listed []string // the names that ReadDir returns, sorted
+	chunks []chunk  // least recently used first
+	err    error    // the first read error, which a walk may report as a mere fault
 
 	done, total int64
 	progress    func(done, total int64)
@@ -52,6 +53,7 @@ type source struct {
 	File
 	dir       *dir
 	remaining int64 // bytes that still count as progress; some are read more than once
+	isChecked bool  // a walk opens only the files that it checks
 }
 
 func newDir(files []File, progress func(done, total int64)) (*dir, error) {
@@ -63,15 +65,23 @@ func newDir(files []File, progress func(done, total int64)) (*dir, error) {
 		if d.files[f.Name] != nil {
 			return nil, fmt.Errorf("two files are named %s: open one partition at a time", f.Name)
 		}
-		d.files[f.Name] = &source{f, d, f.Size}
+		d.files[f.Name] = &source{File: f, dir: d, remaining: f.Size}
 		d.total += f.Size
 	}
+	d.listed = slices.Sorted(maps.Keys(d.files))
 	return d, nil
+}
+
+// unchecked returns the names of the files that no walk has checked, sorted.
+func (d *dir) unchecked() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(d.files)),
+		func(name string) bool { return d.files[name].isChecked })
 }
 
 // Open implements vfs.FS.
 func (d *dir) Open(name string) (vfs.File, error) {
 	if f := d.files[name]; f != nil {
+		f.isChecked = true
 		return vfs.SingleFile(name, f, f.Size).Open(name)
 	}
 	return nil, fs.ErrNotExist
@@ -89,7 +99,7 @@ func (d *dir) Stat(name string) (vfs.Entry, error) {
 
 // ReadDir implements vfs.FS.
 func (d *dir) ReadDir(string) (entries []vfs.Entry, err error) {
-	for _, name := range slices.Sorted(maps.Keys(d.files)) {
+	for _, name := range d.listed {
 		entries = append(entries, vfs.Entry{Name: name, Regular: true, Size: d.files[name].Size})
 	}
 	return entries, nil

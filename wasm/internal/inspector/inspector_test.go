@@ -33,14 +33,15 @@ type page struct {
 type report struct {
 	Faults, FindingCount int
 	Findings             []item
+	Unchecked            []string
 	Segments             []struct {
 		File, End item
 		Listed    int
 		Page      page
 		Index     []struct{ Number, Pos int64 }
 		Repair    *struct {
-			RepairedSize, DroppedBytes, DroppedBatches int
-			Refused                                    string
+			RepairedSize, DroppedBytes, IntactBatches int
+			Refused, Salvage, Force                   string
 		}
 	}
 }
@@ -145,7 +146,6 @@ func TestOneFileAgreesWithDumpAndRecover_CI(t *testing.T) {
 		faults, good int
 	}{
 		"healthy":                {healthy, 0, 0},
-		"empty":                  {nil, 0, 0},
 		"torn":                   {healthy[:len(healthy)-5], 1, 0},
 		"torn header":            {healthy[:size+9], 1, 0},
 		"flipped bit":            {flip(healthy, 120*size+68), 1, 129},
@@ -178,9 +178,12 @@ func TestOneFileAgreesWithDumpAndRecover_CI(t *testing.T) {
 			left := len(must(vfs.ReadFile(fsys, name)))
 			if s.Repair == nil {
 				equal(t, "recover", []int{exit, left}, []int{0, len(c.data)})
-			} else if equal(t, "refused", s.Repair.Refused != "", exit != 0); exit == 0 {
-				equal(t, "repair", []int{s.Repair.RepairedSize, s.Repair.DroppedBytes,
-					s.Repair.DroppedBatches}, []int{left, len(c.data) - left, c.good})
+			} else if exit == 0 {
+				equal(t, "repair", []int{s.Repair.RepairedSize, s.Repair.DroppedBytes},
+					[]int{left, len(c.data) - left})
+			} else {
+				equal(t, "refusal", []any{s.Repair.Refused+s.Repair.Salvage != "", s.Repair.DroppedBytes,
+					s.Repair.IntactBatches}, []any{true, 0, c.good})
 			}
 		})
 	}
@@ -215,7 +218,7 @@ func TestFilesThatAreNoSegments(t *testing.T) {
 	photo := file("cat.png", []byte("\x89PNG and more"))
 	equal(t, "refusal", strings.Contains(check(photo).Segments[0].Repair.Refused, "not a"), true)
 	r := check(photo, file("dog.png", nil))
-	equal(t, "two files", fmt.Sprint(r.Faults, len(r.Segments)), "1 0")
+	equal(t, "two files", fmt.Sprint(r.Faults, r.Unchecked), "1 [dog.png]")
 	r = check(file("leader-epoch-checkpoint", []byte("0\n1\n0 0\n")))
 	equal(t, "checkpoint", r.Findings[0]["text"], "leader epochs 1")
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strings"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/cli"
@@ -22,9 +23,10 @@ const (
 // decoder is shared, because it keeps a buffer of 16 MiB.
 var decoder codec.Decoder
 
-// Report checks one file, or the files of a partition directory, as klog verify does. For each
-// damaged segment it adds what klog recover would do. That reads the segment again, so the total
-// passed to progress grows when damage is found.
+// Report checks the files of a partition directory together, as klog verify does, and any others
+// one by one: see splitPartition. It lists the files that it could not check. For each damaged
+// segment it adds what klog recover would do. That reads the segment again, so the total passed to
+// progress grows when damage is found.
 //
 // Errors: a duplicate or invalid name; a read error. Damage is part of the result.
 // Concurrency: one call of Report or Batch at a time.
@@ -36,15 +38,14 @@ func Report(files []File, progress func(done, total int64)) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &inspect.Target{FS: d, Name: ".", Decoder: &decoder}
-	if len(files) == 1 {
-		t.Name, t.Label = files[0].Name, files[0].Name
-	}
 	r := &report{dir: d, indexLimit: min(maxIndex, 2+maxIndexes/len(files))}
-	if err = inspect.Walk(t, false, r); errors.Is(err, inspect.ErrNoSegment) {
-		r.Fault(&inspect.Fault{Reason: "none of these files is a segment: add one with a name like " +
-			segment.FileName(0, segment.LogSuffix) + ", or open one file at a time"})
-		err = nil
+	partition, loose := splitPartition(d.listed)
+	if len(partition) > 0 {
+		d.listed = partition
+		err = inspect.Walk(&inspect.Target{FS: d, Name: ".", Decoder: &decoder}, false, r)
+	}
+	for _, name := range loose {
+		err = cmp.Or(err, r.checkAlone(d.files[name]))
 	}
 	if err = cmp.Or(d.err, err); err != nil {
 		return nil, err
@@ -57,7 +58,43 @@ func Report(files []File, progress func(done, total int64)) ([]byte, error) {
 		findings = append(findings, f.json)
 	}
 	return cli.AppendObject(nil, "faults", r.faults, "findingCount", r.findingCount,
-		"findings", findings, "segments", r.segments), nil
+		"findings", findings, "segments", r.segments, "unchecked", d.unchecked()), nil
+}
+
+// splitPartition returns the files that belong to a partition directory, and those to check one by
+// one. There is a partition only if a file has a segment's name. A log under any other name, such
+// as a renamed copy, is no part of it.
+func splitPartition(names []string) (partition, loose []string) {
+	hasPartition := len(names) > 1 && slices.ContainsFunc(names, isSegment)
+	for _, name := range names {
+		if hasPartition && (isSegment(name) || !strings.HasSuffix(name, segment.LogSuffix)) {
+			partition = append(partition, name)
+		} else {
+			loose = append(loose, name)
+		}
+	}
+	return partition, loose
+}
+
+func isSegment(name string) bool {
+	_, ok := segment.ParseFileName(name, segment.LogSuffix)
+	return ok
+}
+
+// checkAlone checks a file without its partition. Unless that finds a fault, it proves nothing of
+// an empty file, or of an index, which is right or wrong only beside its log.
+func (r *report) checkAlone(f *source) error {
+	before := r.faults
+	t := &inspect.Target{FS: r.dir, Name: f.Name, Label: f.Name, Decoder: &decoder}
+	err := inspect.Walk(t, false, r)
+	isIndex := strings.HasSuffix(f.Name, "index")
+	if r.faults == before && (f.Size == 0 || isIndex) {
+		f.isChecked = false
+	}
+	if r.faults == before && f.Size == 0 && !isIndex {
+		r.Note(f.Name, "the file is empty")
+	}
+	return err
 }
 
 // report is the visitor that collects a Report.
@@ -167,7 +204,8 @@ func (r *report) End(s *inspect.Sum) {
 		"listed", r.count, "page", page, "index", r.index, "repair", r.repair()))
 }
 
-// repair returns what klog recover would do to the current segment, or nil if it is intact.
+// repair returns what klog recover would do to the current segment, or nil if it is intact. Where
+// it refuses to cut intact batches, that is the two commands that go on from there.
 func (r *report) repair() any {
 	if !r.damaged {
 		return nil
@@ -175,9 +213,17 @@ func (r *report) repair() any {
 	// Without a decoder: the records do not affect where a segment is truncated.
 	t := &inspect.Target{FS: r.dir, Name: r.file.Name, Label: r.file.Name}
 	plan, err := inspect.Repair(t, inspect.RepairOptions{DryRun: true})
-	if err != nil {
+	isRefused := errors.Is(err, segment.ErrIntactBatches) || errors.Is(err, inspect.ErrNotALog)
+	if isRefused && plan.Behind.Batches > 0 && !plan.KRaft {
+		whole, file := "DIR", r.file.Name
+		if !isSegment(file) { // it is in no partition, and a shell may need its name in quotes
+			whole, file = "FILE", "FILE"
+		}
+		return cli.AppendObject(nil, "intactBatches", plan.Behind.Batches,
+			"salvage", "klog recover "+whole+" --salvage NEW", "force", "klog recover "+file+" --force")
+	} else if err != nil {
 		return cli.AppendObject(nil, "refused", err.Error())
 	}
 	return cli.AppendObject(nil, "repairedSize", plan.Kept, "droppedBytes", plan.Dropped,
-		"droppedBatches", plan.Good, "laterSegments", plan.Later, "reason", plan.Reason)
+		"laterSegments", plan.Later, "reason", plan.Reason)
 }

@@ -17,14 +17,15 @@ func TestSamplesHaveTheDamageTheyAreNamedFor(t *testing.T) {
 	if r := parsed[report](inspector.Report([]inspector.File{sound}, nil)); r.FindingCount != 0 {
 		t.Errorf("sound: %v", r.Findings)
 	}
-	for kind, droppedBatches := range map[string]int{"torn": 0, "corrupt": 2} {
+	for kind, intactBatches := range map[string]int{"torn": 0, "corrupt": 2} {
 		f := sample(kind)
 		r := parsed[report](inspector.Report([]inspector.File{f}, nil))
 		repair := r.Segments[0].Repair
-		if r.Faults != 1 || repair == nil || repair.DroppedBatches != droppedBatches {
+		if r.Faults != 1 || repair == nil || repair.IntactBatches != intactBatches {
 			t.Fatalf("%s: %d faults, repair %+v", kind, r.Faults, repair)
 		}
-		bad := parsed[struct{ Missing int64 }](inspector.Batch(f, int64(repair.RepairedSize)))
+		pos := int64(only(r.Findings, "fault")[0]["pos"].(float64))
+		bad := parsed[struct{ Missing int64 }](inspector.Batch(f, pos))
 		if want := sound.Size - f.Size; bad.Missing != want {
 			t.Errorf("%s: the bad batch lacks %d bytes, want %d", kind, bad.Missing, want)
 		}

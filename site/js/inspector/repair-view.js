@@ -1,0 +1,27 @@
+// What can be done about a damaged segment: a truncated copy, or the commands for a salvage.
+
+import { CODE, button } from "../../ui/controls.js";
+import { h } from "../../ui/dom.js";
+import { copyBox, download } from "../../ui/export.js";
+
+/** @import { Child } from "../../ui/dom.js" */
+/** @import { Translate } from "../../ui/types.js" */
+/** @import { Segment } from "./report.js" */
+
+/** @type {(t: Translate, file: File, repair: NonNullable<Segment["repair"]>) => Child} */
+export function repairView(t, file, repair) {
+  /** @type {(sentence: string, ...rest: Child[]) => Child} */
+  const view = (sentence, ...rest) =>
+    h("div", { class: "repair" }, h("p", null, h("code", CODE, file.name), " ", sentence), rest);
+  if ("refused" in repair) return view(t("inspect.refused", repair));
+  if ("intactBatches" in repair) {
+    return view(t("inspect.keeps-intact", repair),
+      copyBox(t, t("inspect.salvage"), repair.salvage, 2),
+      copyBox(t, t("inspect.force"), repair.force, 2));
+  }
+  if (repair.droppedBytes === 0) return view(t("inspect.no-repair"));
+  const hole = repair.laterSegments > 0 ? ` ${t("inspect.hole")}` : "";
+  const save = () => download(file.name, file.slice(0, repair.repairedSize));
+  return view(t("inspect.repair", repair) + hole,
+    button(t("inspect.download"), save, { class: "primary" }));
+}
