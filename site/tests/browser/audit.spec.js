@@ -187,6 +187,30 @@ test("a remedy does not hide a value that is changed after it", async ({ page, s
   await expect(acks).toHaveValue("all");
 });
 
+test("an edit drops the remedy, field or answer that was tried before it", async ({
+  page, site,
+}) => {
+  const { button, paste, values, undecided, headline, finished } = await open(page, site);
+  const careful = "replication.factor=3\nmin.insync.replicas=2\n";
+  const choose = async () => {
+    await button("audit.change").click();
+    await values.getByRole("combobox", { name: "acks" }).selectOption("all");
+  };
+  for (const [acks, change] of [["1", () => button("audit.try").click()], ["1", choose],
+    ["${ACKS}", () => undecided.getByRole("button", { name: /^all/ }).click()]]) {
+    await paste.fill(`${careful}acks=${acks}`);
+    await change();
+    await finished();
+    await expect(headline).not.toHaveText(/^Yes/);
+    if (await paste.isHidden()) await button("audit.edit").click();
+    await paste.press("Control+End");
+    await paste.press("Shift+Home");
+    await paste.pressSequentially("acks=0");
+    await expect(headline).toHaveText(/^Yes/);
+    await expect(button("play.undo")).toBeHidden();
+  }
+});
+
 test("one of several topics can be chosen", async ({ page, site }) => {
   const { paste, values } = await open(page, site);
   await paste.fill("Topic: orders  PartitionCount: 1  ReplicationFactor: 3  Configs:\n"

@@ -73,6 +73,19 @@ test("each mode keeps its script, through a typo and a reload @smoke", async ({ 
   await expect(play.script).toHaveValue(mine);
 });
 
+test("a typo in the page's own script is shown at its line, also after a reload", async ({
+  page, site,
+}) => {
+  const play = await openPlayground(page, urlOf(site));
+  await play.button("player.pause").click();
+  await play.script.fill((await play.script.inputValue()).replace("partitions", "partition"));
+  const error = play.element.getByRole("listitem").filter({ hasText: /^Line 1.*partitions/i });
+  await expect(error).toBeVisible();
+  await page.reload();
+  await expect(error).toBeVisible();
+  await expect(play.button("cluster.window.steps")).toBeVisible();
+});
+
 test("a note on Kafka leads to its example, and loses no script", async ({ page, site }) => {
   const mine = "config replicas=2\ncrash A\nwait 1m\n";
   const follow = async ({ script, element, t }) => {

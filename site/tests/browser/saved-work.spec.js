@@ -2,6 +2,7 @@
 
 import { expect } from "@playwright/test";
 
+import { shareLink } from "../../ui/share-link.js";
 import { openChapter } from "../support/chapter.js";
 import { replayWith, restoreStorage } from "../support/compat.js";
 import { test } from "../support/fixture.js";
@@ -66,8 +67,30 @@ test("switching to a script of the other mode keeps that mode's script", async (
   await page.getByText(text("en", "play.others", { count: 1 })).click();
   await button("play.others.open").click();
   await expect(script).toHaveValue(/theirs/);
-  await expect(page.locator(".other-scripts pre")).toHaveText([/tea/, /mine/]);
+  await expect(page.locator(".other-scripts pre")).toHaveText([/mine/, /tea/]);
 });
+
+test("a link in another tab and an example set the reader's script aside @smoke",
+  async ({ page, site, context }) => {
+    const url = `${site.url}en/playground.html`;
+    const [mine, theirs] = [2, 3].map((n) => `config mode=kafka replicas=${n}\nwait 1s\n`);
+    const play = await openPlayground(page, url);
+    const bringBack = async (count) => {
+      await page.reload();
+      await page.getByText(text("en", "play.others", { count })).click();
+      await play.button("play.others.open").first().click();
+      await expect(play.script).toHaveValue(mine);
+    };
+    await play.script.fill(mine);
+    const second = await openPlayground(await context.newPage(), shareLink(url, theirs));
+    await second.button("run.run").click();
+    await expect(second.script).not.toHaveValue(theirs);
+    await second.element.page().close();
+    await bringBack(1);
+    await play.example("growing-lag").click();
+    await expect(play.script).not.toHaveValue(mine);
+    await bringBack(2);
+  });
 
 test("an incident says once that it was not saved", async ({ page, site }) => {
   await fillStorage(page);
