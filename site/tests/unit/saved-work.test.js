@@ -28,6 +28,14 @@ test("each version of a lesson keeps its own script, and a released one opens in
   assert.deepEqual({ ...storage }, {});
 });
 
+test("an element without an id offers the script that was saved at its place", () => {
+  const storage = fakeStorage();
+  const open = (script, place) => workIn(storage, { script }, { id: "", place }).script;
+  open("1", "top").save("mine");
+  assert.deepEqual([open("2", "top").text, open("2", "top").earlier], [null, "mine"]);
+  assert.deepEqual([open("1", "top").earlier, open("2", "below").earlier], [null, null]);
+});
+
 test("two tabs keep one script each, however often they take turns", () => {
   const storage = fakeStorage();
   const [a, b] = [workIn(storage).script, workIn(storage).script];

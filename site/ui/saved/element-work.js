@@ -2,7 +2,7 @@
 
 import { checksum } from "../checksum.js";
 import {
-  attemptKey, elementKey, guessKey, heldKey, helpKey, lastModeKey, modeKey, stampKey,
+  attemptKey, elementKey, guessKey, heldKey, helpKey, lastModeKey, modeKey, placeKey, stampKey,
 } from "./keys.js";
 import { addHelp, fixFields, parseAttempt, parseHelp } from "./records.js";
 import { SavedScript } from "./script.js";
@@ -24,19 +24,25 @@ import { browserStore } from "./storage.js";
  * @property {string} path of the page
  * @property {string} id of the element, or ""
  * @property {string} route of a router that keeps its pages in the fragment, or ""
+ * @property {string} [place] of an element without an id, whose key changes with its lesson
  * @property {boolean} isCourse
  */
 /** @typedef {{ key: string, version: string }} Identity */
 
 /**
- * @param {{ id: string }} host
+ * @param {Element} host
  * @param {{ scope: string } | null} course
  * @returns {Address}
  */
-export function addressOf({ id }, course) {
+export function addressOf(host, course) {
+  const { id } = host;
   if (course) return { id, path: course.scope, route: "", isCourse: true };
   const route = /^#!?\/[^?#]*/.exec(location.hash)?.[0] ?? "";
-  return { id, path: location.pathname, route, isCourse: false };
+  const address = { id, path: location.pathname, route, isCourse: false };
+  const index = [...document.querySelectorAll(`${host.localName}:not([id])`)].indexOf(host);
+  // One page in a frame may show any lesson, so a place there says nothing.
+  if (index < 0 || window.parent !== window) return address;
+  return { ...address, place: checksum(`${index} ${location.search} ${route}`) };
 }
 
 /** @type {(address: Address, lesson: Lesson) => Identity} */
@@ -84,14 +90,15 @@ export class ElementWork {
     if (former.key !== identity.key || former.version !== identity.version) {
       migrate(store, former, identity);
     }
+    const { path, route, place } = address;
     this.#store = store;
     this.#key = identity.key;
     this.#version = identity.version;
     /** @readonly */
     this.isCourse = address.isCourse;
     /** @readonly */
-    this.script = new SavedScript(store, { ...identity, route: address.route },
-      lesson.published ?? []);
+    this.script = new SavedScript(store,
+      { ...identity, route, placeKey: place ? placeKey(path, place) : "" }, lesson.published ?? []);
   }
 
   /** A save has failed, so a reload would lose some of this work. */

@@ -18,6 +18,9 @@ export const elementsPrefix = (path) => `kaen-log playground ${path}`;
  */
 export const elementKey = (path, name) => `${elementsPrefix(path)} ${name}`;
 
+/** @type {(path: string, place: string) => string} the key of the last script saved at a place */
+export const placeKey = (path, place) => `${elementsPrefix(path)} #${place}`;
+
 /** @type {(element: string, mode: string) => string} the playground page's script for a mode */
 export const modeKey = (element, mode) => `${element} ${mode}`;
 

@@ -18,6 +18,7 @@ export class SavedScript {
   #version;
   #route;
   #othersKey;
+  #placeKey;
   #published;
   #text;
 
@@ -27,14 +28,16 @@ export class SavedScript {
    * @param {string} place.key
    * @param {string} place.version a checksum of the lesson
    * @param {string} [place.route] tells apart the pages of a router that keeps them in the fragment
+   * @param {string} [place.placeKey] leads to the earlier script, if a new version has a new key
    * @param {string[]} published the scripts that the page offers anyway, which are never set aside
    */
-  constructor(store, { key, version, route = "" }, published) {
+  constructor(store, { key, version, route = "", placeKey = "" }, published) {
     this.#store = store;
     this.#key = key;
     this.#version = version;
     this.#route = route;
     this.#othersKey = othersKey(key);
+    this.#placeKey = placeKey;
     this.#published = ["", ...published].map((script) => script.trim());
     this.#text = this.#read();
   }
@@ -46,8 +49,10 @@ export class SavedScript {
 
   /** The reader's script for an earlier version, unless this one has its own. */
   get earlier() {
+    if (this.#read() !== null) return null;
     const isSamePage = this.#stamp().route === this.#route;
-    return isSamePage && this.#read() === null ? this.#store.read(this.#key) : null;
+    const key = isSamePage ? this.#key : this.#placeKey && this.#store.read(this.#placeKey);
+    return key ? this.#store.read(key) : null;
   }
 
   /** The scripts that were replaced, and those from other tabs and merged files, oldest first. */
@@ -97,6 +102,7 @@ export class SavedScript {
       entries.set(stampKey(key), script === null ? null : `${version} ${this.#route}`);
     }
     entries.set(versionKey(key, version), null);
+    if (this.#placeKey && script !== null) entries.set(this.#placeKey, key);
     this.#store.keepAll(entries);
     this.#text = script;
   }
