@@ -2,7 +2,7 @@
 
 import { CODE, button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
-import { copyBox, download } from "../../ui/export.js";
+import { download } from "../../ui/export.js";
 
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { Translate } from "../../ui/types.js" */
@@ -16,8 +16,8 @@ export function repairView(t, file, repair) {
   if ("refused" in repair) return view(t("inspect.refused", repair));
   if ("intactBatches" in repair) {
     return view(t("inspect.keeps-intact", repair),
-      copyBox(t, t("inspect.salvage"), repair.salvage, 2),
-      copyBox(t, t("inspect.force"), repair.force, 2));
+      h("p", null, t("inspect.salvage")), h("pre", CODE, repair.salvage),
+      h("p", null, t("inspect.force")), h("pre", CODE, repair.force));
   }
   if (repair.droppedBytes === 0) return view(t("inspect.no-repair"));
   const hole = repair.laterSegments > 0 ? ` ${t("inspect.hole")}` : "";

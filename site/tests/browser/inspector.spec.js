@@ -47,8 +47,7 @@ test("a torn tail is cut, and intact batches are not @smoke", async ({ page, sit
   await choose(segment.subarray(0, 600));
   expect(await download(downloadButton)).toEqual({ name: NAME, data: segment.subarray(0, 502) });
   await choose(damaged);
-  await expect(element.getByRole("textbox", { name: t("inspect.salvage") }))
-    .toHaveValue("klog recover DIR --salvage NEW");
+  await expect(element).toContainText("klog recover DIR --salvage NEW");
   await expect(downloadButton).toHaveCount(0);
 });
 

@@ -84,6 +84,7 @@ test("a typo in the page's own script is shown at its line, also after a reload"
   await page.reload();
   await expect(error).toBeVisible();
   await expect(play.button("cluster.window.steps")).toBeVisible();
+  await expect(play.button("play.send")).toBeHidden();
 });
 
 test("a note on Kafka leads to its example, and loses no script", async ({ page, site }) => {

@@ -138,10 +138,12 @@ export class Panels {
 
   /** @param {string} [notice] takes the place of a problem with the link */
   alert(notice) {
-    const { link, source, savedScripts, session } = this.parts;
+    const { link, source, savedScripts, session, player } = this.parts;
     const text = notice || link.problem;
+    // An editor lists the other scripts itself, and a slide has no room for them.
+    const hasOthers = !this.hasScript && !player.layout.isFitted;
     return [h("div", { class: "alert", role: "alert", hidden: !text }, text),
-      !source.goal && savedScripts.view(session)];
+      !source.goal && savedScripts.view(session, hasOthers)];
   }
 
   /** An exercise has it in its verdict instead, which stays in view. */
@@ -221,7 +223,7 @@ export class Panels {
 
   /** @param {{ tools?: Child, above?: Child, below?: Child, wraps?: boolean }} [options] */
   script({ tools = this.hasGuide && this.#history(), above, below, wraps = false } = {}) {
-    const { t, context, source: { setup, commands }, session, cluster } = this.parts;
+    const { t, context, source: { setup, commands, goal }, session, cluster } = this.parts;
     const { script, errors, notes } = session;
     const editor = lazyEditor.view(t, context.update, ({ editorView }) => editorView(t, {
       host: context.host, script, errors, notes, setup, commands, wraps,
@@ -231,7 +233,8 @@ export class Panels {
     }));
     const classes = setup || commands ? "card script has-rules" : "card script";
     return card({ title: h("label", { for: "script" }, t("play.script")), tools,
-      props: { part: "script", class: classes } }, above, editor, below);
+      props: { part: "script", class: classes } },
+    above, editor, below, !goal && this.parts.savedScripts.othersView(session));
   }
 
   shareButton() {

@@ -31,13 +31,16 @@ export class SavedScripts {
     this.#isResumed = false;
   }
 
-  /** @param {ScriptSession} session */
-  view(session) {
+  /**
+   * @param {ScriptSession} session
+   * @param {boolean} hasOthers false if the layout has another place for them
+   */
+  view(session, hasOthers = true) {
     const { t, source: { goal, controls } } = this.#parts;
     const resumed = t(controls.includes("reset") ? "play.resumed-reset" : "play.resumed");
     return [this.#earlierView(session),
       goal !== "" && this.#isResumed && h("p", { class: "note resumed" }, resumed),
-      this.#othersView(session)];
+      hasOthers && this.othersView(session)];
   }
 
   /**
@@ -65,7 +68,7 @@ export class SavedScripts {
   }
 
   /** @param {ScriptSession} session */
-  #othersView(session) {
+  othersView(session) {
     const { t, work: { script: saved } } = this.#parts;
     const others = saved.others.filter((script) => script !== saved.text);
     return this.#others.view(t("play.others", { count: others.length }), others, {

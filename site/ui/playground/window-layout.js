@@ -5,6 +5,7 @@ import { h } from "../dom.js";
 import { card, frame } from "../frame.js";
 import { tool } from "../player/transport.js";
 import { fullScreenButton } from "../present/full-screen-button.js";
+import { isRejected } from "../session/runs.js";
 import { icon } from "../stage/marks.js";
 import { confirmation, exampleOf, openExample } from "./examples.js";
 import { Modes } from "./modes.js";
@@ -41,7 +42,8 @@ export class WindowLayout {
       && h("div", { class: "controls" }, h("div", null, panels.runButton()));
     return frame({
       state: isTimed ? "in-kafka-mode" : "",
-      player: [this.#header(isTimed), panels.saveWarning(), isTimed ? retry : this.#stepControls(),
+      player: [this.#header(isTimed), panels.saveWarning(),
+        this.#isKafka ? retry : this.#stepControls(),
         panels.player(isTimed ? { extra: this.#phoneButtons() } : {})],
       lanes: [isTimed ? panels.evidence() : player.transport.timelineView(),
         panels.extras({ hasShare: false })],
@@ -68,6 +70,12 @@ export class WindowLayout {
     return [controls, this.#script()];
   }
 
+  /** A script with a typo has no run, and so its picture does not show its mode. */
+  get #isKafka() {
+    const { player, session: { shown } } = this.#panels.parts;
+    return shown && !isRejected(shown) ? player.isTimed : this.#modes.current === "kafka";
+  }
+
   #stepControls() {
     return this.#panels.controls({ hasRun: this.#panels.needsRun, hasHistory: false });
   }
@@ -75,7 +83,7 @@ export class WindowLayout {
   /** @param {Child} [below] */
   #script(below) {
     const panels = this.#panels;
-    const { t, session, player } = panels.parts;
+    const { t, session } = panels.parts;
     const { start } = this.#modes;
     const resetInMode = button(t("play.reset"), () => session.replace(start),
       { part: "reset", class: "tool", disabled: session.script === start });
@@ -83,7 +91,7 @@ export class WindowLayout {
       tools: [panels.undoButton(), resetInMode, panels.shareButton()],
       above: panels.shareBox(),
       below,
-      wraps: player.isTimed, // Kafka mode's lines are long, and the sidebar is narrow
+      wraps: this.#isKafka, // Kafka mode's lines are long, and the sidebar is narrow
     });
   }
 
@@ -103,7 +111,7 @@ export class WindowLayout {
         icon("down", 16)], () => this.#toggleMenu(),
       { "class": "tool opens-examples", "aria-expanded": isMenuOpen }),
       isMenuOpen && this.#examples(),
-      h("p", null, cluster()?.settings.summary),
+      h("p", null, isTimed && cluster()?.settings.summary),
       button([t(`cluster.window.${modes.other}`), icon("next", 16)], () => modes.toggle(),
         { class: "tool other-mode" }),
       isTimed && h("div", { class: "wide-buttons" }, fullScreenButton(t, context),
