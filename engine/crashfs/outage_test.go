@@ -135,7 +135,10 @@ func (s *shop) clean() (err error) {
 }
 
 func (s *shop) create(name string) error {
-	_, _, err := s.b.TopicOrCreate(name)
+	_, err := s.b.CreateTopic(name, s.b.Metadata().Settings.Partitions, nil, false)
+	if errors.Is(err, meta.ErrExists) {
+		return nil
+	}
 	return err
 }
 

@@ -108,7 +108,7 @@ func TestATopicsAppendSettingsApplyToTheNextBatch(t *testing.T) {
 
 func TestSegmentBytesLimitsABatchAsItIsStored(t *testing.T) {
 	f, large := start(t, configured(t, "segment.bytes=300")), keyed(logtest.Time, "a", "b", "c", "d")
-	f.describe("t")
+	f.create("t")
 	f.override("t", "compression.type=gzip")
 	if r := f.produce("t", large); r.ErrorCode != 0 {
 		t.Errorf("compressed by the broker: %+v", r)

@@ -66,7 +66,7 @@ func (r *consumerRun) act(m *consumerRequest, action byte, n int) {
 	case 6:
 		r.pass(int64(n * n))
 	case 7:
-		r.describe("u")
+		r.create("u")
 		ask[kmsg.Response](r.fixture, &kmsg.CreatePartitionsRequest{TimeoutMillis: 1,
 			Topics: []kmsg.CreatePartitionsRequestTopic{{Topic: "u", Count: int32(n % 9)}}})
 	case 8:

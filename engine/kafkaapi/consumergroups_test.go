@@ -109,7 +109,7 @@ till-a sends a heartbeat in epoch 3 → UNKNOWN_MEMBER_ID
 		t.Errorf("got:\n%s\nwant:\n%s", got, want)
 	}
 	f := start(t, Config{Thai: true, Partitions: 3})
-	f.describe("t")
+	f.create("t")
 	for line := range strings.Lines(handoverStory(f)) {
 		if !strings.ContainsFunc(line, func(r rune) bool { return unicode.Is(unicode.Thai, r) }) {
 			t.Errorf("not in Thai: %s", line)
@@ -159,8 +159,8 @@ func TestAPatternFindsTopicsThatAreCreatedLater(t *testing.T) {
 	a.SubscribedTopicNames, a.SubscribedTopicRegex = nil, new(`eu|eu-[a-z]{1,249}`)
 	f.beat(a)
 	for i, topic := range []string{"eu-west", "eu"} {
-		f.describe(topic)
-		f.describe(topic + "2")
+		f.create(topic)
+		f.create(topic + "2")
 		f.pass(5000)
 		if r := f.beat(a); len(a.Topics) != i+1 {
 			t.Errorf("after %s: %+v", topic, r.Assignment)

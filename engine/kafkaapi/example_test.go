@@ -26,6 +26,17 @@ func Example() {
 	defer broker.Close()
 
 	conn := &kafkaapi.Conn{Host: "localhost", Port: 9092}
+	// Handle takes a frame without its 4-byte size, and returns a whole one.
+	send := func(request kmsg.Request) ([]byte, error) {
+		return broker.Handle(conn, kmsg.NewRequestFormatter().AppendRequest(nil, request, 1)[4:])
+	}
+	_, err = send(&kmsg.CreateTopicsRequest{Version: 4, TimeoutMillis: 1000,
+		Topics: []kmsg.CreateTopicsRequestTopic{
+			{Topic: "orders", NumPartitions: 1, ReplicationFactor: 1}}})
+	if err != nil {
+		log.Fatal(err)
+	}
+
 	for _, sequence := range []int32{0, 1, 1} {
 		records, err := batch.Append(nil, batch.Producer{ID: 7, BaseSequence: sequence},
 			[]batch.NewRecord{{Timestamp: nowMs, Value: []byte("tea")}})
@@ -35,9 +46,8 @@ func Example() {
 		request := &kmsg.ProduceRequest{Version: 8, Acks: -1, Topics: []kmsg.ProduceRequestTopic{
 			{Topic: "orders", Partitions: []kmsg.ProduceRequestTopicPartition{{Records: records}}}}}
 
-		// Handle takes a frame without its 4-byte size, and returns a whole one.
-		frame := kmsg.NewRequestFormatter().AppendRequest(nil, request, 1)
-		if frame, err = broker.Handle(conn, frame[4:]); err != nil {
+		frame, err := send(request)
+		if err != nil {
 			fmt.Printf("sequence %d: %v\n", sequence, err) // a server closes the connection here
 			continue
 		}

@@ -47,6 +47,7 @@ func unnumbered() []byte {
 
 // outcome produces to a topic, and returns the offset, the error's name or "dropped".
 func (f *fixture) outcome(topic string) string {
+	f.create(topic)
 	frame, err := f.Handle(&f.conn, payload(produceRequest(topic, unnumbered())))
 	if errors.Is(err, ErrDropped) {
 		return "dropped"
@@ -143,6 +144,7 @@ func TestCopiesOfAConfigKeepTheirOwnRules(t *testing.T) {
 
 func TestRulesAreSetAndLiftedBesideRequests(t *testing.T) {
 	f := start(t, Config{})
+	f.create("a")
 	f.Broker.cfg.Narrate = nil // the fixture's is for one goroutine
 	f.addFault("Produce,error=6,every=4")
 	var failed atomic.Int64

@@ -86,7 +86,7 @@ func (f *fixture) faultRequest(key kmsg.Key, version int16,
 // groupFaultRequest is faultRequest for the group g, which it first gives a member or offsets.
 func (f *fixture) groupFaultRequest(key kmsg.Key, version int16,
 	topics []string) (req kmsg.Request, writes bool) {
-	f.describe(topics[0])
+	f.create(topics[0])
 	commit := commitRequest("g", 0, 1)
 	commit.Topics = slices.Repeat(commit.Topics, len(topics))
 	fetch := &kmsg.OffsetFetchRequest{Group: "g", Groups: []kmsg.OffsetFetchRequestGroup{{Group: "g"}}}

@@ -11,6 +11,7 @@ import (
 
 func TestEveryAdvertisedVersionProducesAndFetches(t *testing.T) {
 	f := start(t, Config{})
+	f.create("t")
 	for version := int16(3); version <= 8; version++ {
 		req := produceRequest("t", numbered(0, int32(version)))
 		req.Version = version

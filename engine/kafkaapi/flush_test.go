@@ -227,7 +227,7 @@ func TestADefaultBrokerNeedsNoFlushTimer(t *testing.T) {
 
 func TestATopicsFlushSettingsApplyAtOnce(t *testing.T) {
 	f := start(t, Config{})
-	f.describe("t")
+	f.create("t")
 	f.override("t", "flush.messages=100")
 	f.sendNumbered("t", 0, 2)
 	f.sendNumbered("other", 0, 2)
@@ -346,8 +346,8 @@ func TestATimedSyncHoldsUpNoRequest(t *testing.T) {
 func TestABatchThatIsCutOffBeforeItsAnswerGetsAnError(t *testing.T) {
 	f := start(t, Config{})
 	fsys := f.hookSyncs()
-	f.describe("t")
-	f.describe("other")
+	f.create("t")
+	f.create("other")
 	f.override("other", "flush.ms=0")
 	fsys.during = sync.OnceFunc(func() {
 		f.disk.FailAt(0, nil, 0)

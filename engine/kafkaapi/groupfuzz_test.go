@@ -162,7 +162,7 @@ func (r *groupRun) disturb(action byte, id string, variation byte) {
 	case stepDeleteTopic:
 		ask[kmsg.Response](r.fixture,
 			&kmsg.DeleteTopicsRequest{Version: 1, TopicNames: []string{"t"}, TimeoutMillis: 1})
-		r.describe("t")
+		r.create("t")
 		clear(r.stored["g"])
 		clear(r.stored["h"])
 	case stepRestart:

@@ -21,7 +21,7 @@ func startGroups(t testing.TB, settings ...string) *fixture {
 	}
 	f := start(t, cfg)
 	f.conn.ClientIP = "127.0.0.1"
-	f.describe("t")
+	f.create("t")
 	f.narration.Reset()
 	return f
 }

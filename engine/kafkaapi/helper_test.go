@@ -10,6 +10,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/storage/logtest"
+	"kaenlog/engine/kerr"
 	"kaenlog/engine/vfs"
 )
 
@@ -77,7 +78,28 @@ func produceRequest(topic string, records []byte) *kmsg.ProduceRequest {
 		Partitions: []kmsg.ProduceRequestTopicPartition{{Records: records}}}}}
 }
 
+// create creates the topics that are missing. It sends no request, so no fault rule counts it.
+func (f *fixture) create(topics ...string) {
+	f.t.Helper()
+	for _, name := range topics {
+		if f.core.Metadata().Topic(name) != nil {
+			continue
+		}
+		_, err := f.core.CreateTopic(name, f.core.Metadata().Settings.Partitions, nil, false)
+		if err != nil {
+			f.t.Fatal(err)
+		}
+	}
+}
+
+// produce sends a batch to a topic, which it creates first if it is missing.
 func (f *fixture) produce(topic string, records []byte) kmsg.ProduceResponseTopicPartition {
+	f.t.Helper()
+	f.create(topic)
+	return f.send(topic, records)
+}
+
+func (f *fixture) send(topic string, records []byte) kmsg.ProduceResponseTopicPartition {
 	f.t.Helper()
 	return ask[*kmsg.ProduceResponse](f, produceRequest(topic, records)).Topics[0].Partitions[0]
 }
@@ -112,6 +134,18 @@ func (f *fixture) describe(topic string) kmsg.MetadataResponseTopic {
 	f.t.Helper()
 	return ask[*kmsg.MetadataResponse](f, &kmsg.MetadataRequest{Version: 8,
 		Topics: []kmsg.MetadataRequestTopic{{Topic: &topic}}}).Topics[0]
+}
+
+// autoCreate sends a Metadata request that allows creation. If that reports an unknown topic, it
+// asks again, as a client does.
+func (f *fixture) autoCreate(topic string) kmsg.MetadataResponseTopic {
+	f.t.Helper()
+	r := ask[*kmsg.MetadataResponse](f, &kmsg.MetadataRequest{Version: 8,
+		AllowAutoTopicCreation: true, Topics: []kmsg.MetadataRequestTopic{{Topic: &topic}}}).Topics[0]
+	if r.ErrorCode == int16(kerr.UnknownTopicOrPartition) {
+		return f.describe(topic)
+	}
+	return r
 }
 
 // numbered returns a 69-byte batch with one record from producer 5.

@@ -54,7 +54,7 @@ func (f *fixture) wantConfig(topic, name, want string) {
 func TestATopicKeepsOnlyItsOverridesAcrossARestart(t *testing.T) {
 	cfg, _ := configure("retention.ms=1h segment.ms=1m")
 	f := start(t, cfg)
-	f.describe("orders")
+	f.create("orders")
 	if code := f.alterConfigs("orders", "retention.ms=5000", "cleanup.policy=",
 		"unclean.leader.election.enable=true"); code != kerr.None {
 		t.Fatal(code)
@@ -71,7 +71,7 @@ func TestAStoredSettingThatCannotBeHonouredStopsTheStart(t *testing.T) {
 	for setting, want := range map[string]string{"preallocate=true": "does not support preallocate",
 		"log.dir=a": `unknown topic setting "log.dir"`} {
 		f := start(t, Config{})
-		f.describe("orders")
+		f.create("orders")
 		if err := f.Close(); err != nil {
 			t.Fatal(err)
 		}
@@ -93,7 +93,7 @@ func TestOnlyAChangedSettingIsNarrated(t *testing.T) {
 			"orders    till คืนค่า retention.ms เป็นค่าของ broker: -1\n",
 	} {
 		f := start(t, Config{Thai: thai})
-		f.describe("orders")
+		f.create("orders")
 		f.narration.Reset()
 		validate := alterRequest("orders", "segment.ms=5")
 		validate.ValidateOnly = true
@@ -116,7 +116,7 @@ func TestASmallDefaultSegmentGrowsToFitATopicsBatches(t *testing.T) {
 		cfg, _ := configure(given)
 		cfg.MaxLogBytes, cfg.SegmentBytes, cfg.MaxMessageBytes = 1<<20, 1000, 500
 		f := start(t, cfg)
-		f.describe("orders")
+		f.create("orders")
 		f.alterConfigs("orders", "max.message.bytes=3000")
 		if got := kerr.Code(f.produce("orders", large).ErrorCode); got != want {
 			t.Errorf("with %q: %v, want %v", given, got, want)
@@ -132,7 +132,7 @@ func TestAnInjectedErrorLeavesTheSettingsAlone(t *testing.T) {
 		}
 	}
 	f := start(t, cfg)
-	f.describe("orders")
+	f.create("orders")
 	altered := f.alterConfigs("orders", "retention.ms=5")
 	r := ask[*kmsg.DescribeConfigsResponse](f, configsRequest("orders")).Resources[0]
 	if altered != kerr.RequestTimedOut || r.ErrorCode != int16(altered) || len(r.Configs) > 0 {
@@ -144,7 +144,7 @@ func TestAnInjectedErrorLeavesTheSettingsAlone(t *testing.T) {
 func TestADescribeConfigsResponseIsBounded(t *testing.T) {
 	testtier.Require(t, testtier.Full) // builds a response of 10 MB
 	f := start(t, Config{})
-	f.describe("orders")
+	f.create("orders")
 	req := configsRequest("orders")
 	req.Resources = slices.Repeat(req.Resources, maxDescribedConfigs/33+2)
 	all := ask[*kmsg.DescribeConfigsResponse](f, req).Resources

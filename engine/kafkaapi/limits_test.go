@@ -137,14 +137,15 @@ func TestATopicThatCannotBeCreatedLeavesNothing(t *testing.T) {
 	for n := 0; ; n++ {
 		f := start(t, Config{Partitions: 3})
 		f.disk.FailAt(n, syscall.EMFILE, 0)
-		created := f.describe("t").ErrorCode == 0
+		created := f.autoCreate("t").ErrorCode == 0
 		if f.disk.Waiting() {
 			return
 		} else if created {
 			continue
 		}
 		f.wantWarning("ulimit -n")
-		if left, err := f.cfg.FS.ReadDir("data"); len(left) > 0 || f.describe("t").ErrorCode != 0 {
+		left, err := f.cfg.FS.ReadDir("data")
+		if len(left) > 0 || f.autoCreate("t").ErrorCode != 0 {
 			t.Fatalf("call %d left %v, %v", n, left, err)
 		}
 	}

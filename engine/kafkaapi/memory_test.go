@@ -33,7 +33,7 @@ func TestCleaningFreesTheActiveSegmentOfAFullBroker(t *testing.T) {
 
 func TestCommitsDoNotCountTowardsTheMemoryLimit(t *testing.T) {
 	f := start(t, Config{MaxLogBytes: 100})
-	f.describe("t")
+	f.create("t")
 	f.commitCode(commitRequest("g", 0, 1))
 	if f.Clean(); f.produce("t", unnumbered()).ErrorCode != 0 {
 		t.Error(&f.warnings)
@@ -46,7 +46,7 @@ func TestChangingATopicListsOnlyItsOwnDirectories(t *testing.T) {
 	f.cfg.FS = fsys
 	f.Broker, _ = Open(f.cfg)
 	fsys.Forget()
-	f.describe("t")
+	f.create("t")
 	deletion, _ := f.faultRequest(kmsg.DeleteTopics, 5, "t")
 	f.wantLine(deletion, "deletes")
 	for _, c := range fsys.Calls() {

@@ -23,23 +23,6 @@ func partitionOf(t *meta.Topic, index int32) request.Partition {
 	return request.Partition{Topic: t.ID, Index: index}
 }
 
-// useTopic returns the topic that a request names, which that may create: see broker.UseTopic.
-func (b *Broker) useTopic(name string, use broker.TopicUse) (*meta.Topic, error) {
-	t, created, err := b.core.UseTopic(name, use)
-	if created != nil {
-		en, th := "is created with {0:partition}", "สร้าง topic ใหม่ มี {0} partition"
-		if use != broker.DescribeOrCreate {
-			en += " on first use; with auto.create.topics.enable=true this request would not create it"
-			th += " เมื่อมีการใช้ครั้งแรก ถ้าตั้ง auto.create.topics.enable=true request นี้จะไม่สร้าง topic"
-		} else if t == nil {
-			en += "; as in Kafka, the client gets an error and has to ask again"
-			th += " แต่ client จะได้ error และต้องถามอีกครั้ง เหมือนใน Kafka"
-		}
-		b.narrate(name, en, th, len(created.Partitions()))
-	}
-	return t, err
-}
-
 // Without authentication everything is allowed. Each bit is an operation of Kafka's AclOperation.
 const allClusterOperations, allTopicOperations = 0x1fa0, 0xdf8
 
@@ -139,11 +122,14 @@ func (b *Broker) describeByName(c call, req *kmsg.MetadataRequest,
 	if err := c.injected(name); err != nil {
 		return b.topicMetadata(req, name, nil, err)
 	}
-	use := broker.Describe
-	if req.AllowAutoTopicCreation || req.Version < 4 { // which cannot forbid it
-		use = broker.DescribeOrCreate
+	allowCreate := req.AllowAutoTopicCreation || req.Version < 4 // which cannot forbid it
+	t, created, err := b.core.DescribeTopic(name, allowCreate)
+	if created != nil {
+		b.narrate(name,
+			"is created with {0:partition}; as in Kafka, the client gets an error and has to ask again",
+			"สร้าง topic ใหม่ มี {0} partition แต่ client จะได้ error และต้องถามอีกครั้ง เหมือนใน Kafka",
+			len(created.Partitions()))
 	}
-	t, err := b.useTopic(name, use)
 	return b.topicMetadata(req, name, t, err)
 }
 

@@ -11,37 +11,48 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-func TestWhichRequestsCreateATopic(t *testing.T) {
-	// A request's error and then the number of topics, for: forbids, Produce, allows, allows again.
-	for setting, want := range map[string][]int{
-		"":      {0, 1, 0, 2, 0, 3, 0, 3},
-		"true":  {3, 0, 3, 0, 3, 1, 0, 1},
-		"false": {3, 0, 3, 0, 3, 0, 3, 0},
-	} {
-		var cfg Config
-		if setting != "" {
-			if err := cfg.Set("auto.create.topics.enable", setting); err != nil {
+func TestOnlyAMetadataRequestThatAllowsItCreatesATopic(t *testing.T) {
+	metadata := func(version int16, allow bool) func(*fixture) int16 {
+		return func(f *fixture) int16 {
+			return ask[*kmsg.MetadataResponse](f, &kmsg.MetadataRequest{Version: version,
+				AllowAutoTopicCreation: allow,
+				Topics:                 []kmsg.MetadataRequestTopic{{Topic: new("t")}},
+			}).Topics[0].ErrorCode
+		}
+	}
+	produce := func(f *fixture) int16 { return f.send("t", numbered(0, 0)).ErrorCode }
+	for _, c := range []struct {
+		name    string
+		request func(*fixture) int16
+		creates bool
+	}{
+		{"Metadata that allows it", metadata(13, true), true},
+		{"Metadata that is too old to forbid it", metadata(3, false), true},
+		{"Metadata that forbids it", metadata(4, false), false},
+		{"Produce", produce, false},
+		{"Fetch", func(f *fixture) int16 { return f.fetch(fetchRequest("t", 0)).ErrorCode }, false},
+		{"Produce to a deleted topic", func(f *fixture) int16 {
+			f.create("t")
+			if err := f.core.DeleteTopic(f.core.Metadata().Topic("t").ID); err != nil {
 				t.Fatal(err)
 			}
-		}
-		f := start(t, cfg)
-		var got []int
-		note := func(code int16) { got = append(got, int(code), len(f.core.Metadata().Topics())) }
-		note(f.describe("forbids").ErrorCode)
-		note(f.produce("produced", numbered(0, 0)).ErrorCode)
-		for range 2 {
-			note(ask[*kmsg.MetadataResponse](f, &kmsg.MetadataRequest{Version: 13,
-				AllowAutoTopicCreation: true,
-				Topics:                 []kmsg.MetadataRequestTopic{{Topic: new("allows")}},
-			}).Topics[0].ErrorCode)
-		}
-		if !slices.Equal(got, want) {
-			t.Errorf("%q: %v, want %v", setting, got, want)
-		}
-		for line := range strings.Lines(f.narration.String()) {
-			if strings.Contains(line, "is created") &&
-				strings.Contains(line, "auto.create.topics.enable") == strings.HasPrefix(line, "allows") {
-				t.Errorf("%q: %s", setting, line)
+			return produce(f)
+		}, false},
+	} {
+		for _, setting := range []string{"", "true", "false"} {
+			var cfg Config
+			if setting != "" {
+				if err := cfg.Set("auto.create.topics.enable", setting); err != nil {
+					t.Fatal(err)
+				}
+			}
+			f := start(t, cfg)
+			code, want := c.request(f), c.creates && setting != "false"
+			exists := f.core.Metadata().Topic("t") != nil
+			narrated := strings.Contains(f.narration.String(), "is created with 1 partition")
+			if code != 3 || exists != want || narrated != want {
+				t.Errorf("%s with %q: error %d, exists %t, narrated %t", c.name, setting, code, exists,
+					narrated)
 			}
 		}
 	}
@@ -53,7 +64,7 @@ func TestAnIDDoesNotReachTheTopicThatTookItsName(t *testing.T) {
 	if err := f.core.DeleteTopic(old); err != nil {
 		t.Fatal(err)
 	}
-	f.describe("t")
+	f.create("t")
 	for _, key := range []kmsg.Key{kmsg.Produce, kmsg.Metadata} {
 		var codes []int64
 		eachField(reflect.ValueOf(ask[kmsg.Response](f, f.validRequest(key.Int16(), 13, old))).Elem(),
@@ -72,7 +83,7 @@ func TestInMemoryATopicKeepsItsIDAcrossARestartButNotADeletion(t *testing.T) {
 	f := start(t, Config{})
 	var ids [][16]byte
 	create := func() {
-		f.describe("t")
+		f.create("t")
 		ids = append(ids, f.core.Metadata().Topic("t").ID)
 	}
 	for range 2 {

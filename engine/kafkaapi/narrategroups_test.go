@@ -54,7 +54,7 @@ the group is deleted with its offsets
 		t.Errorf("got:\n%s\nwant:\n%s", got, want)
 	}
 	f := start(t, Config{Thai: true, Partitions: 3})
-	f.describe("t")
+	f.create("t")
 	for line := range strings.Lines(rebalanceStory(f)) {
 		if !strings.ContainsFunc(line, func(r rune) bool { return unicode.Is(unicode.Thai, r) }) {
 			t.Errorf("not in Thai: %s", line)

@@ -92,7 +92,10 @@ func (b *Broker) produceTopic(c call, key string) (*meta.Topic, error) {
 		if err := c.injected(key); err != nil {
 			return nil, err
 		}
-		return b.useTopic(key, broker.ProduceTo)
+		if t := b.core.Metadata().Topic(key); t != nil {
+			return t, nil
+		}
+		return nil, broker.UnknownTopic(key)
 	}
 	t, err := b.findTopic(c, key)
 	if err == nil {

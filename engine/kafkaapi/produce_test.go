@@ -67,6 +67,7 @@ func TestRefusedProduceRequests(t *testing.T) {
 		}, 76},
 	} {
 		f, req := start(t, Config{}), produceRequest("t", numbered(0, 0))
+		f.create("t")
 		c.edit(req)
 		got := ask[*kmsg.ProduceResponse](f, req).Topics[0].Partitions[0]
 		if end := f.fetch(fetchRequest("t", 0)).HighWatermark; got.ErrorCode != c.code || end != 0 {
@@ -77,6 +78,7 @@ func TestRefusedProduceRequests(t *testing.T) {
 
 func TestAcksZeroHasNoResponseAndFailsByClosing(t *testing.T) {
 	f := start(t, Config{})
+	f.create("t")
 	for seq, fails := range map[int32]bool{0: false, -1: true} {
 		req := produceRequest("t", numbered(0, seq))
 		req.Acks = 0
@@ -88,6 +90,7 @@ func TestAcksZeroHasNoResponseAndFailsByClosing(t *testing.T) {
 
 func TestFaultsHitEveryNthRequestAndAreNarrated(t *testing.T) {
 	f := start(t, Config{DropAck: 2, DropRequest: 5})
+	f.create("orders")
 	for i, sent := range [][]byte{numbered(0, 0), numbered(0, 1), numbered(0, 1), numbered(0, 7),
 		numbered(1, 0), numbered(1, 0), numbered(0, 2), []byte("x")} {
 		_, err := f.Handle(&f.conn, payload(produceRequest("orders", sent)))
@@ -98,9 +101,7 @@ func TestFaultsHitEveryNthRequestAndAreNarrated(t *testing.T) {
 	const one, dropped = "orders-0  till sends 1 record, ",
 		" · ack dropped: the producer cannot tell what happened\n"
 	const size = ", 69 bytes, acks=all → "
-	want := "orders    is created with 1 partition on first use; " +
-		"with auto.create.topics.enable=true this request would not create it\n" +
-		one + "seq 0..0" + size + "APPEND at offset 0: seq 0 is the next one expected\n" +
+	want := one + "seq 0..0" + size + "APPEND at offset 0: seq 0 is the next one expected\n" +
 		one + "seq 1..1" + size + "APPEND at offset 1: seq 1 is the next one expected" + dropped +
 		one + "seq 1..1" + size + "DUPLICATE: the window has seq 1..1 at offset 1; nothing is written\n" +
 		one + "seq 7..7" + size +
@@ -151,13 +152,17 @@ func TestAFullDiskIsAnErrorAndLosesNothingAcknowledged(t *testing.T) {
 		f.disk.FailAt(n, syscall.ENOSPC, 30)
 		acked := int32(0)
 		for range 6 {
-			switch r := f.produce("t", numbered(0, acked)); r.ErrorCode {
+			code, about := f.autoCreate("t").ErrorCode, "t: "
+			if code == 0 {
+				code, about = f.send("t", numbered(0, acked)).ErrorCode, "t-0: "
+			}
+			switch code {
 			case 0:
 				acked++
 			case 56:
-				f.wantWarning("t-0: ")
+				f.wantWarning(about)
 			default:
-				t.Fatalf("call %d: %+v", n, r)
+				t.Fatalf("call %d: error %d", n, code)
 			}
 		}
 		failed = !f.disk.Waiting()

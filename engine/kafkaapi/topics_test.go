@@ -31,10 +31,10 @@ func diskWith(t *testing.T, files map[string][]byte) (*crashfs.FS, vfs.FS) {
 
 func TestTopicsKeepTheirPartitionCountAcrossRestarts(t *testing.T) {
 	f := start(t, Config{Partitions: 3})
-	f.describe("a-1")
+	f.create("a-1")
 	f.cfg.Partitions = 1
 	f.crash()
-	f.describe("b")
+	f.create("b")
 	for version := range int16(9) {
 		r := ask[*kmsg.MetadataResponse](f, &kmsg.MetadataRequest{Version: version})
 		if len(r.Topics) != 2 || *r.Topics[0].Topic != "a-1" || len(r.Topics[0].Partitions) != 3 ||
@@ -52,7 +52,11 @@ func TestAnInvalidTopicNameCreatesNothingAndCannotForgeALine(t *testing.T) {
 	f := start(t, Config{})
 	for _, name := range []string{"", ".", "..", "../x", "a/b", `a\b`, "/etc", "a\x00", "a\nb",
 		"\x1b[2J", "ชา", "c:", strings.Repeat("a", 250), "__cluster_metadata", "__consumer_offsets"} {
-		if f.describe(name).ErrorCode != 17 || f.produce(name, numbered(0, 0)).ErrorCode != 17 {
+		want := int16(17)
+		if strings.HasPrefix(name, "__") { // reserved, which Kafka does not say
+			want = 3
+		}
+		if f.autoCreate(name).ErrorCode != want || f.send(name, numbered(0, 0)).ErrorCode != 3 {
 			t.Errorf("%q is accepted", name)
 		}
 	}
@@ -61,10 +65,11 @@ func TestAnInvalidTopicNameCreatesNothingAndCannotForgeALine(t *testing.T) {
 		t.Error(top, inside)
 	}
 	text := f.narration.String()
-	if strings.Count(text, "\n") != 2*15 || strings.Contains(text, "\x1b") {
+	const lines = 2*15 + 2 // a reserved name is asked for twice
+	if strings.Count(text, "\n") != lines || strings.Contains(text, "\x1b") {
 		t.Error(text)
 	}
-	if r := f.describe(strings.Repeat("a", 249)); r.ErrorCode != 0 {
+	if r := f.autoCreate(strings.Repeat("a", 249)); r.ErrorCode != 0 {
 		t.Error("the longest name is refused")
 	}
 }
@@ -72,7 +77,7 @@ func TestAnInvalidTopicNameCreatesNothingAndCannotForgeALine(t *testing.T) {
 func TestTheNumberOfPartitionsIsLimited(t *testing.T) {
 	f := start(t, Config{Partitions: 2, MaxPartitions: 5})
 	for i, want := range []int16{0, 0, 44} {
-		if r := f.describe("abc"[i:]); r.ErrorCode != want {
+		if r := f.autoCreate("abc"[i:]); r.ErrorCode != want {
 			t.Errorf("topic %d: %+v", i, r)
 		}
 	}
@@ -111,7 +116,8 @@ func TestOpenRecoversPartitionsAndIgnoresOtherFiles(t *testing.T) {
 		t.Errorf("saved %d bytes, %v", len(saved), err)
 	}
 	r := ask[*kmsg.MetadataResponse](f, &kmsg.MetadataRequest{})
-	if len(r.Topics) != 1 || len(r.Topics[0].Partitions) != 1 || f.describe("notes").ErrorCode != 56 {
+	if len(r.Topics) != 1 || len(r.Topics[0].Partitions) != 1 ||
+		f.autoCreate("notes").ErrorCode != 56 {
 		t.Errorf("%+v", r)
 	}
 }

@@ -50,6 +50,7 @@ func TestARecordFromTheFutureIsRefused(t *testing.T) {
 
 func TestAResponseListsALimitedNumberOfRefusedRecords(t *testing.T) {
 	f := start(t, Config{Compaction: &partition.Compaction{}})
+	f.create("t", "u")
 	keyless := logtest.Batch(0, make([]batch.NewRecord, 6000)...)
 	req := produceRequest("t", keyless)
 	req.Topics = append(req.Topics, produceRequest("u", keyless).Topics...)
@@ -89,6 +90,7 @@ func TestWhatKafkaToleratesInAProduceRequest(t *testing.T) {
 		},
 	} {
 		f, req := start(t, Config{}), produceRequest("t", want)
+		f.create("t")
 		edit(req)
 		topics := ask[*kmsg.ProduceResponse](f, req).Topics
 		stored := f.fetch(fetchRequest("t", 0)).RecordBatches

@@ -12,12 +12,7 @@ import (
 )
 
 func TestProducerRecoversFromARefusal(t *testing.T) {
-	var cfg kafkaapi.Config
-	// Without this, asking about a topic creates it, before an application can give it settings.
-	if err := cfg.Set("auto.create.topics.enable", "true"); err != nil {
-		t.Fatal(err)
-	}
-	broker, addr := kafkatest.Start(t, cfg)
+	broker, addr := kafkatest.Start(t, kafkaapi.Config{})
 	client, err := kgo.NewClient(kgo.SeedBrokers(addr), kgo.DefaultProduceTopic("orders"),
 		kgo.AllowAutoTopicCreation())
 	if err != nil {

@@ -19,8 +19,7 @@ import (
 //
 // The zero Config is a broker in memory, on the system's clock, that writes its warnings to the
 // test's log. Retention and compaction run only when the test calls the broker's Clean, and
-// flush.ms needs its FlushDue. To test an application, set auto.create.topics.enable to true:
-// otherwise asking about a topic creates it, before the application can give it settings.
+// flush.ms needs its FlushDue.
 func Start(t testing.TB, cfg kafkaapi.Config) (broker *kafkaapi.Broker, addr string) {
 	t.Helper()
 	if cfg.Warn == nil {

@@ -28,7 +28,7 @@ func TestTheManualShowsTheExample(t *testing.T) {
 func newClient(t *testing.T, addr string, opts ...kgo.Opt) *kgo.Client {
 	client, err := kgo.NewClient(append(opts, kgo.SeedBrokers(addr), kgo.DefaultProduceTopic("t"),
 		kgo.RetryBackoffFn(func(int) time.Duration { return time.Millisecond }),
-		kgo.MetadataMinAge(10*time.Millisecond))...)
+		kgo.AllowAutoTopicCreation(), kgo.MetadataMinAge(10*time.Millisecond))...)
 	if err != nil {
 		t.Fatal(err)
 	}

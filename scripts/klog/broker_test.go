@@ -86,7 +86,8 @@ func within(t *testing.T) context.Context {
 func (b *liveBroker) client(t *testing.T, opts ...kgo.Opt) *kgo.Client {
 	// Tests kill the broker. If that ends a connection's first request, franz-go by default takes it
 	// for missing SASL, and gives up.
-	c, err := kgo.NewClient(append(opts, kgo.SeedBrokers(b.addr), kgo.AlwaysRetryEOF())...)
+	c, err := kgo.NewClient(append(opts, kgo.SeedBrokers(b.addr), kgo.AlwaysRetryEOF(),
+		kgo.AllowAutoTopicCreation())...)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -37,10 +37,8 @@ flags:
   --help                 show this help
 
 Use it to learn Kafka and to test clients. They can produce, consume alone or in groups, use
-transactions, and manage topics. By default a topic is created on first use. There is no
-replication or authentication, so keep production data in Kafka. Ctrl-C stops the broker cleanly.
-To test an application, pass --config auto.create.topics.enable=true. Otherwise merely asking about
-a topic creates it, and Spring Boot then never applies the settings that it has for that topic.
+transactions, and manage topics. There is no replication or authentication, so keep production
+data in Kafka. Ctrl-C stops the broker cleanly.
 
 A fault rule is API[,topic=NAME][,group=ID][,client=ID],ACTION[,WHEN], without spaces:
   API     a Kafka API name, such as Produce, Fetch, Metadata or OffsetCommit

@@ -60,7 +60,8 @@ kcat -b 127.0.0.1:9092 -t t -C -e`
 	platformatic = `cd "$NODE_PATH/.."
 node --input-type=module -e '
 import { Producer } from "@platformatic/kafka";
-const producer = new Producer({ clientId: "c", bootstrapBrokers: ["127.0.0.1:9092"], OPTION });
+const producer = new Producer({ clientId: "c", bootstrapBrokers: ["127.0.0.1:9092"],
+  autocreateTopics: true, OPTION });
 await producer.send({ messages: [{ topic: "t", value: Buffer.from(process.env.VALUE) }] });
 await producer.close()' >&2
 kcat -b 127.0.0.1:9092 -t t -C -e`

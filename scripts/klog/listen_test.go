@@ -35,6 +35,10 @@ func TestServeNamesFilesAsTheyWereTyped(t *testing.T) {
 	dir := t.TempDir()
 	b := startBroker(t, exec.CommandContext(t.Context(), "sh", "-c",
 		`ulimit -f 1; exec klog serve --addr 127.0.0.1:0 --dir "$0"`, dir))
+	// This creates the topic, which a client without retries cannot do.
+	if err := b.client(t).ProduceSync(within(t), &kgo.Record{Topic: "t"}).FirstErr(); err != nil {
+		t.Fatal(err)
+	}
 	c := b.client(t, kgo.RecordRetries(0), kgo.DisableIdempotentWrite(),
 		kgo.ProducerBatchCompression(kgo.NoCompression()))
 	if c.ProduceSync(within(t), &kgo.Record{Topic: "t", Value: make([]byte, 5000)}).FirstErr() == nil {

@@ -94,7 +94,7 @@ type streamsRun struct {
 func startStreamsRun(t *testing.T, guarantee string) *streamsRun {
 	r := &streamsRun{guarantee: guarantee, stateDir: t.TempDir(), seen: wordCounts{}}
 	r.proxiedBroker = serveBehindProxy(t, 9*time.Minute, "--quiet",
-		"--config", "auto.create.topics.enable=true", "--config", "log.retention.check.interval.ms=1s")
+		"--config", "log.retention.check.interval.ms=1s")
 	r.createTopics(wordPartitions, "lines", "counts")
 	reader := r.ownClient(kgo.ConsumeTopics("counts"), kgo.FetchIsolationLevel(kgo.ReadCommitted()))
 	go func() {

@@ -36,7 +36,7 @@ func (t *Topic) client(opts ...kgo.Opt) (*kgo.Client, error) {
 	return kgo.NewClient(append(opts, kgo.SeedBrokers(t.Addr), kgo.DefaultProduceTopic(t.Name),
 		kgo.ProducerLinger(0), kgo.ProducerBatchCompression(kgo.NoCompression()),
 		kgo.MetadataMinAge(retry), kgo.RetryBackoffFn(func(int) time.Duration { return retry }),
-		kgo.UnknownTopicRetries(-1))...)
+		kgo.AllowAutoTopicCreation(), kgo.UnknownTopicRetries(-1))...)
 }
 
 // Producer sends one batch at a time, and waits for its ack.

@@ -41,6 +41,12 @@ func start(t *testing.T, cfg kafkaapi.Config, edit func(*Limits)) *fixture {
 	if err := errors.Join(err, errListen); err != nil {
 		t.Fatal(err)
 	}
+	create := &kmsg.CreateTopicsRequest{Version: 4, TimeoutMillis: 1000,
+		Topics: []kmsg.CreateTopicsRequestTopic{
+			{Topic: "t", NumPartitions: 1, ReplicationFactor: 1}}}
+	if _, err := broker.Handle(&kafkaapi.Conn{}, frame(0, create)[4:]); err != nil {
+		t.Fatal(err)
+	}
 	f := &fixture{t: t, addr: listener.Addr().String(), Server: &Server{Broker: broker,
 		Limits: Limits{Connections: 100, FrameBytes: 8 << 20, BufferedBytes: 64 << 20, IdleMs: 600_000}}}
 	f.Warn = func(line string) {

@@ -45,6 +45,5 @@ var suite = &referee.Suite{Name: "tools", Kept: map[string]func(referee.Diff) bo
 			`queued.max.request.bytes)( \w+)?; .*`,
 		`.* --broker NODE --all; line 1: (max.transactional.ids|max.transactions.bytes|`+
 			`transaction.version)( \w+)?; NONE; .*`,
-		`.* --broker NODE --all; line 1: auto.create.topics.enable synonyms; .*`,
 		`.* --alter --broker NODE .*; (status; 0; 1|line 1; .*; NONE|errors; \[\]; .*InvalidRequest.*)`),
 }}

@@ -97,7 +97,7 @@ func buildKlog(t *testing.T) string {
 // startKlog starts klog serve as the manual does for the tools, and returns its address.
 func startKlog(t *testing.T, klog, dir string) string {
 	cmd := exec.CommandContext(t.Context(), klog, "serve", "--addr", "127.0.0.1:0", "--quiet",
-		"--dir", dir, "--config", "auto.create.topics.enable=true")
+		"--dir", dir)
 	cmd.Stderr = t.Output()
 	out, err := cmd.StdoutPipe()
 	if err == nil {

@@ -10,31 +10,31 @@ import (
 	"kaenlog/scripts/referee"
 )
 
-// setAutoCreate continues the script on a broker that has auto.create.topics.enable set.
-func (c *client) setAutoCreate(enable bool) {
+// disableAutoCreate continues the script on a broker with auto.create.topics.enable=false.
+func (c *client) disableAutoCreate() {
 	const name = "auto.create.topics.enable"
 	c.disconnect()
 	switch b := c.broker.(type) {
 	case *ourBroker:
-		if err := b.cfg.Set(name, fmt.Sprint(enable)); err != nil {
+		if err := b.cfg.Set(name, "false"); err != nil {
 			c.t.Fatal(err)
 		}
 		b.restart()
 	case kafkaBroker:
-		if !enable { // the shared one has Kafka's default, which is true
-			b.Broker = referee.StartBroker(c.t, realkafka.Options{Settings: map[string]string{name: "false",
-				"broker.session.timeout.ms": "20000"}})
-			c.broker = b
-			b.create(c, c.topic)
-			b.create(c, c.topic+"-a.b")
-		}
+		b.Broker = referee.StartBroker(c.t, realkafka.Options{Settings: map[string]string{name: "false",
+			"broker.session.timeout.ms": "20000"}})
+		c.broker = b
+		b.create(c, c.topic)
+		b.create(c, c.topic+"-a.b")
 	}
 }
 
 func autoCreation(enable bool) func(*client) {
 	return func(c *client) {
 		c.newTopic("a.b")
-		c.setAutoCreate(enable)
+		if !enable { // the default is true
+			c.disableAutoCreate()
+		}
 		forbid := func(r *kmsg.MetadataRequest) { r.AllowAutoTopicCreation = false }
 		one := part{0, plain(1).bytes()}
 		for _, name := range []string{c.topic, c.topic + "-forbidden", "a b", "__transaction_state"} {

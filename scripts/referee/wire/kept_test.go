@@ -43,11 +43,6 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 			`(ApiKeys\.\w+: \S+ NONE|ApiKeys.AddPartitionsToTxn: 0-5 0-3|SupportedFeatures.*)`,
 		`txn-versions, AddPartitionsToTxn of a broker: Outcome: answered closed`,
 		`unsupported, another API: Outcome: answered closed`),
-	"topic-creation": like(
-		`creation, (Metadata (for a new topic|that forbids creation|for a colliding name)|`+
-			`Produce to a new topic): \S+(ErrorCode: 3 0|Partitions\S*: NONE \S+|`+onlyWeStore+`)`,
-		`creation, (Metadata for an internal topic|Produce to a bad name): `+
-			`\S+ErrorCode: 3 17`),
 	"error-message": like(`.*Partitions\[\d\]\.ErrorMessage: null \(text\)`,
 		`coordinators, .*Coordinators\[\d\]\.ErrorMessage: (null)? \(text\)`,
 		`group-consumer-admin, .* of several: Groups\[0\]\.ErrorMessage: null \(text\)`,

@@ -7,39 +7,21 @@ import (
 	"kaenlog/engine/internal/server/meta"
 )
 
-// TopicUse is how a request names a topic.
-type TopicUse int
-
-// The uses that can create a topic.
-const (
-	Describe         TopicUse = iota // Metadata that forbids creation
-	DescribeOrCreate                 // Metadata that allows it
-	ProduceTo
-)
-
-// UseTopic returns the topic that a request names, and the topic that it has created, if any.
-//
-// Unless auto.create.topics.enable is set, any use creates a missing topic and returns it. With
-// true only DescribeOrCreate creates it and, as in Kafka, is still told that it does not exist: a
-// client that cannot ask again then fails here too. With false nothing creates it.
+// DescribeTopic returns the topic that a Metadata request names. If it is missing, and both the
+// request and auto.create.topics.enable allow it, the topic is created and returned as created. As
+// in Kafka, the error still says that it does not exist, so the client has to ask again.
 //
 // Errors: partition.ErrUnknownPartition; those of CreateTopic, except meta.ErrExists.
 // Source: KafkaApis.getTopicMetadata and DefaultAutoTopicCreationManager.createTopics, 4.1.0.
-func (b *Broker) UseTopic(name string, use TopicUse) (t, created *meta.Topic, err error) {
+func (b *Broker) DescribeTopic(name string, allowCreate bool) (t, created *meta.Topic, err error) {
 	cluster := b.cfg.Metadata
 	if t = cluster.Topic(name); t != nil {
 		return t, nil, nil
 	}
-	switch mode := cluster.Settings.AutoCreate; {
-	case mode == meta.CreateOnFirstUse:
-		t, isNew, err := b.TopicOrCreate(name)
-		if isNew {
-			created = t
-		}
-		return t, created, err
-	case use != ProduceTo && !kafkafmt.IsTopicName(name):
+	if !kafkafmt.IsTopicName(name) {
 		return nil, nil, meta.CheckName(name)
-	case use == DescribeOrCreate && mode == meta.CreateOnRequest:
+	}
+	if allowCreate && cluster.Settings.AutoCreate {
 		created, err = b.CreateTopic(name, cluster.Settings.Partitions, nil, false)
 		if errors.Is(err, meta.ErrTopicName) { // it collides or is reserved, and Kafka hides that
 			b.warn("%v", err)

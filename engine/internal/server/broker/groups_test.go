@@ -98,11 +98,11 @@ func TestANewTopicDoesNotInheritOffsetsThatCouldNotBeDeleted(t *testing.T) {
 	must(t, f.commitOffset("g", 1, ""))
 	fsys.FailIf(false, failing("append"))
 	must(t, f.DeleteTopic(bills.ID))
-	if _, _, err := f.TopicOrCreate("bills"); !errors.Is(err, syscall.ENOSPC) {
+	if _, err := f.CreateTopic("bills", 1, nil, false); !errors.Is(err, syscall.ENOSPC) {
 		t.Fatalf("creating it again: %v", err)
 	}
 	fsys.FailIf(false, func(int, vfstest.Call) error { return nil })
-	_, _, err := f.TopicOrCreate("bills")
+	_, err := f.CreateTopic("bills", 1, nil, false)
 	must(t, errors.Join(err, f.boot(alone)))
 	f.wantOffset("g", -1)
 }
@@ -140,7 +140,7 @@ func TestManyCommitsAtOnceAreKeptAndCompacted(t *testing.T) {
 	f := &fixture{t: t, Broker: New(Config{Metadata: meta.NewCluster(alone), FS: memory, Dir: ".",
 		NowMs: func() int64 { return 1 }, Warn: func(line string) { t.Error(line) }})}
 	must(t, f.OpenRoot())
-	_, _, err = f.TopicOrCreate("bills")
+	_, err = f.CreateTopic("bills", 1, nil, false)
 	must(t, err)
 	const writers, commits = 4, 250 // 30 MB in all
 	var running sync.WaitGroup
@@ -220,7 +220,7 @@ func TestACopiedOffsetsTopicIsLeftAloneUntilGroupsAreUsed(t *testing.T) {
 			log.Close()))
 	}
 	must(t, f.boot(alone))
-	_, _, err := f.TopicOrCreate("bills")
+	_, err := f.CreateTopic("bills", 1, nil, false)
 	must(t, errors.Join(err, f.boot(alone)))
 	f.Clean(func(c Cleaned) { t.Error(c.Name, "is cleaned already") })
 	f.wantOffset("my-group", 7)

@@ -35,7 +35,7 @@ func withBills(t *testing.T) (*fixture, *meta.Topic) {
 
 func TestATopicKeepsItsIDAndOverridesAndTakesTheRestFromTheBroker(t *testing.T) {
 	f, bills := withBills(t)
-	orders, _, err := f.TopicOrCreate("orders")
+	orders, err := f.CreateTopic("orders", 1, nil, false)
 	must(t, err)
 	must(t, f.boot(meta.Settings{SegmentBytes: 500}))
 	for _, before := range []*meta.Topic{bills, orders} {
@@ -74,8 +74,8 @@ func TestRemovingATopicsDirectoriesRemovesItsIDAndOverrides(t *testing.T) {
 	if stored, err := meta.LoadTopics(f.cfg.FS, "."); err != nil || len(stored) > 0 {
 		t.Errorf("stored: %v, %v", stored, err)
 	}
-	again, created, err := f.TopicOrCreate("bills")
-	if err != nil || !created || again.ID == bills.ID || again.Settings().Compacts {
+	again, err := f.CreateTopic("bills", 1, nil, false)
+	if err != nil || again.ID == bills.ID || again.Settings().Compacts {
 		t.Errorf("%+v, %v", again, err)
 	}
 }
@@ -102,7 +102,7 @@ func TestADamagedTopicsFileStopsTheStart(t *testing.T) {
 
 func TestTheDataRootNeverLooksLikeKafkas(t *testing.T) {
 	f, bills := withBills(t)
-	orders, _, err := f.TopicOrCreate("orders")
+	orders, err := f.CreateTopic("orders", 1, nil, false)
 	must(t, err)
 	f.produce(partition.AcksAll, orders.Partitions()[0].ID(), bills.Partitions()[0].ID())
 	_, err = f.InitProducerID()
@@ -120,7 +120,7 @@ func TestTheDataRootNeverLooksLikeKafkas(t *testing.T) {
 
 func TestCleanFollowsEachTopicsPolicy(t *testing.T) {
 	f, _ := withBills(t)
-	kept, _, err := f.TopicOrCreate("kept")
+	kept, err := f.CreateTopic("kept", 1, nil, false)
 	must(t, err)
 	brief, err := f.CreateTopic("brief", 1, []meta.Override{{Name: "cleanup.policy", Text: "delete"},
 		{Name: "retention.bytes", Text: "0"}}, false)

@@ -17,25 +17,6 @@ import (
 // The methods that change topics need the data root that OpenRoot has opened. With validateOnly
 // they return the error that they would, except the file system's, and change nothing.
 
-// TopicOrCreate returns a topic, which it creates with the broker's settings on first use.
-//
-// Errors: those of CreateTopic, except meta.ErrExists.
-func (b *Broker) TopicOrCreate(name string) (t *meta.Topic, created bool, err error) {
-	cluster := b.cfg.Metadata
-	if t = cluster.Topic(name); t != nil {
-		return t, false, nil
-	}
-	b.admin.Lock()
-	defer b.admin.Unlock()
-	if t = cluster.Topic(name); t != nil {
-		return t, false, nil
-	}
-	if err = meta.CheckName(name); err == nil {
-		t, err = b.createTopic(name, cluster.Settings.Partitions, nil, false)
-	}
-	return t, err == nil, err
-}
-
 // CreateTopic creates a topic.
 //
 // Errors: those of meta.CheckName, and of meta.Cluster's CheckCollision and NewTopic; the file

@@ -26,7 +26,7 @@ func withOrders(t *testing.T, s meta.Settings) (*fixture, *Partition) {
 	s.SegmentBytes, s.Deletes = 2*batchBytes, true
 	s.Retention = partition.Retention{Ms: -1, Bytes: -1}
 	must(t, f.boot(s))
-	_, _, err := f.TopicOrCreate("orders")
+	_, err := f.CreateTopic("orders", 1, nil, false)
 	must(t, err)
 	p := f.Partitions()[0]
 	for range 5 {
@@ -75,8 +75,8 @@ func TestValidateOnlyChangesNothing(t *testing.T) {
 
 func TestCollidingNamesOpenButAreNotCreatedOnRequest(t *testing.T) {
 	f, _ := withOrders(t, alone)
-	_, _, errDot := f.TopicOrCreate("a.b.c")
-	_, _, errUnderscore := f.TopicOrCreate("a_b_c")
+	_, errDot := f.CreateTopic("a.b.c", 1, nil, false)
+	_, errUnderscore := f.createTopic("a_b_c", 1, nil, false) // stored without the check
 	must(t, errors.Join(errDot, errUnderscore, f.boot(alone)))
 	_, exists := f.CreateTopic("a_b_c", 1, nil, false)
 	_, collides := f.CreateTopic("a.b_c", 1, nil, false)
@@ -94,7 +94,7 @@ func TestDeletingATopicAnswersItsFetchesAndFreesItsBytes(t *testing.T) {
 	if !waited || stillWaits() {
 		t.Error("the fetch did not wait for the deletion")
 	}
-	again, _, err := f.TopicOrCreate("orders") // in the same millisecond
+	again, err := f.CreateTopic("orders", 1, nil, false) // in the same millisecond
 	must(t, err)
 	entries := f.produce(1, p.ID(), again.Partitions()[0].ID()).Entries
 	if entries[0].Err != partition.ErrUnknownTopic || entries[1].Err != nil || entries[1].Base != 0 {
@@ -113,8 +113,8 @@ func TestATopicIsNotCreatedOverFilesThatCouldNotBeRemoved(t *testing.T) {
 		return nil
 	})
 	must(t, f.DeleteTopic(p.Topic.ID))
-	_, _, refused := f.TopicOrCreate("orders")
-	_, _, err := f.TopicOrCreate("bills") // rewrites the file that has the deleted topic's id
+	_, refused := f.CreateTopic("orders", 1, nil, false)
+	_, err := f.CreateTopic("bills", 1, nil, false) // rewrites the file that has the deleted topic's id
 	must(t, errors.Join(err, f.boot(alone)))
 	if refused == nil || !strings.Contains(warned, "deleted topic orders") ||
 		f.Metadata().Topic("orders") != nil {
@@ -124,7 +124,7 @@ func TestATopicIsNotCreatedOverFilesThatCouldNotBeRemoved(t *testing.T) {
 
 func TestRecordsAndTopicsAreDeletedOnAFullDisk(t *testing.T) {
 	f, _ := withOrders(t, alone)
-	_, _, err := f.TopicOrCreate("bills")
+	_, err := f.CreateTopic("bills", 1, nil, false)
 	must(t, errors.Join(err, f.Close()))
 	full := vfstest.Wrap(f.cfg.FS)
 	f.Broker = New(Config{Metadata: meta.NewCluster(alone), FS: full, Dir: ".", NowMs: f.cfg.NowMs})
@@ -150,7 +150,7 @@ func TestATopicCanBeDeletedUnderItsRequests(t *testing.T) {
 		AsKafka: true, NowMs: func() int64 { return 1 }, Warn: func(line string) { t.Error(line) }})}
 	must(t, f.OpenRoot())
 	for range 20 {
-		topic, _, err := f.TopicOrCreate("orders")
+		topic, err := f.CreateTopic("orders", 1, nil, false)
 		must(t, err)
 		id := topic.Partitions()[0].ID()
 		var running, started sync.WaitGroup

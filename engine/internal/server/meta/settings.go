@@ -25,7 +25,7 @@ type Settings struct {
 	Snapshots, Fencing     bool  // see partition.Config's NoSnapshots and NoFencing
 	Transactions           bool  // likewise; not a setting, but set by Broker.EnableTransactions
 	ProducerIDExpirationMs int64 // without Snapshots, zero is never
-	AutoCreate             AutoCreate
+	AutoCreate             bool  // whether a Metadata request may create a topic
 	FetchMaxBytes          int64 // of the records in a response; zero is no limit
 	SegmentsFitBatches     bool  // a topic's max.message.bytes raises its default segment.bytes
 
@@ -77,16 +77,6 @@ type ConsumerSettings struct {
 	SessionTimeoutMs, MaxPollIntervalMs int64
 	Assignor                            string // partition.assignment.strategy; may be a list
 }
-
-// AutoCreate says which requests create a topic that does not exist.
-type AutoCreate int
-
-// The states of auto.create.topics.enable.
-const (
-	CreateOnFirstUse AutoCreate = iota // not given: any Metadata or Produce request
-	CreateOnRequest                    // true: a Metadata request that allows it
-	CreateNever                        // false
-)
 
 // FlushAtOnce is the FlushMs of flush.ms=0.
 const FlushAtOnce = -1

@@ -43,6 +43,7 @@ func TestEachDriverKeepsItsDefaults(t *testing.T) {
 	serve.ProducerIDExpirationMs = partition.DefaultProducerIDExpirationMs
 	serve.TimestampAfterMaxMs, serve.Compaction.MinDirtyRatio = 3_600_000, 0.5
 	serve.MaxPartitions, serve.MaxMemoryBytes, serve.CleanIntervalMs = 1000, 256<<20, 15_000
+	serve.AutoCreate = true
 	serve.MaxConnections, serve.ConnectionIdleMs = 1024, 600_000
 	serve.MaxRequestBytes, serve.MaxQueuedBytes = 100<<20, 128<<20
 	serve.Compression, serve.MinISR, serve.FetchMaxBytes = "producer", 1, 55<<20
@@ -128,16 +129,6 @@ func TestEachBatchIsSyncedUnlessAFlushSettingIsGiven(t *testing.T) {
 		s := Defaults(Serve).Apply(give(t, Serve, typed))
 		if messages, ms := s.FlushLimits(); [2]int64{messages, ms} != want {
 			t.Errorf("%q gives %d records and %d ms, want %v", typed, messages, ms, want)
-		}
-	}
-}
-
-func TestAutoCreateHasThreeStates(t *testing.T) {
-	for typed, want := range map[string]AutoCreate{"": CreateOnFirstUse,
-		"auto.create.topics.enable=true":        CreateOnRequest,
-		"KAFKA_AUTO_CREATE_TOPICS_ENABLE=false": CreateNever} {
-		if got := Defaults(Serve).Apply(give(t, Serve, typed)).AutoCreate; got != want {
-			t.Errorf("%q gives state %d, want %d", typed, got, want)
 		}
 	}
 }

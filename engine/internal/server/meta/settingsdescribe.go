@@ -136,8 +136,8 @@ func constant(name, value string, typ ConfigType, about string) ConfigEntry {
 func (r *row) kafkaValue(s *Settings) string {
 	text := r.get(s)
 	switch r.kind {
-	case option.KindSwitch: // creation on first use is closer to true
-		return strconv.FormatBool(text != "off")
+	case option.KindSwitch:
+		return strconv.FormatBool(text == "on")
 	case option.KindRatio:
 		ratio, _ := strconv.ParseFloat(text, 64)
 		return formatRatio(ratio)
