@@ -141,6 +141,10 @@ type slowFile struct {
 	fs *slow
 }
 
+func (s *slow) Open(name string) (hackpadfs.File, error) {
+	return s.OpenFile(name, hackpadfs.FlagReadOnly, 0)
+}
+
 func (s *slow) OpenFile(name string, flag int, perm hackpadfs.FileMode) (hackpadfs.File, error) {
 	f, err := s.FS.OpenFile(name, flag, perm)
 	return slowFile{f, s}, err

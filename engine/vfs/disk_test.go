@@ -33,7 +33,7 @@ func diskAt(t testing.TB) (vfs.FS, string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return vfs.FromHackpad(sub, vfs.Options{Durable: true}), root
+	return vfs.FromHackpad(sub, vfs.Options{}), root
 }
 
 func TestDiskIsDurable(t *testing.T) {

@@ -55,12 +55,14 @@ func (f syncingFile) Sync() error {
 	return f.fs.err
 }
 
-// Where a sync means something it reaches the library, and what that says reaches the caller;
-// where it means nothing the library is not asked.
-func TestSyncReachesTheLibraryWhereItIsDurable(t *testing.T) {
-	for _, durable := range []bool{true, false} {
+func TestSyncReachesTheLibraryUnlessItIsIgnored(t *testing.T) {
+	for _, o := range []vfs.Options{{}, {Durable: true}, {IgnoreSyncs: true},
+		{Durable: true, IgnoreSyncs: true}} {
 		under := &syncing{FS: bare(t)}
-		fsys := vfs.FromHackpad(under, vfs.Options{Durable: durable})
+		fsys, durable := vfs.FromHackpad(under, o), !o.IgnoreSyncs
+		if fsys.Durable() != durable {
+			t.Errorf("%+v: Durable is %t", o, fsys.Durable())
+		}
 		if err := fsys.MkdirAll("d"); err != nil {
 			t.Fatal(err)
 		}
@@ -80,7 +82,7 @@ func TestSyncReachesTheLibraryWhereItIsDurable(t *testing.T) {
 			expect = []string{"d/f", "d", ".", "d/f", "d", "."}
 		}
 		if !reflect.DeepEqual(under.synced, expect) {
-			t.Errorf("durable %v: synced were %v, want %v", durable, under.synced, expect)
+			t.Errorf("%+v: synced were %v, want %v", o, under.synced, expect)
 		}
 	}
 }

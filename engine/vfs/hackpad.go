@@ -3,7 +3,6 @@ package vfs
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"path"
 	"runtime"
@@ -16,27 +15,47 @@ import (
 	"github.com/hack-pad/hackpadfs"
 )
 
-// Options say what FromHackpad can't ask the file system itself.
+// Options adjust FromHackpad. With the zero value, syncs reach every file system that has them.
 type Options struct {
-	Durable bool // its Sync reaches a disk
+	// Durable declares that the file system has syncs, so FromHackpad does not examine it. If it
+	// has none, each sync then fails.
+	Durable bool
+
+	// IgnoreSyncs makes each sync succeed and do nothing, to show what a power cut then loses.
+	IgnoreSyncs bool
 }
 
 // FromHackpad makes the engine's FS of a hackpadfs file system, which nobody else may
 // write to meanwhile through another adapter of this process.
+//
+// A file system of hackpadfs/keyvalue, other than hackpadfs/mem, can only be read: each change
+// fails with errors.ErrUnsupported. That package reports success for a write that its store refused.
 func FromHackpad(under hackpadfs.FS, o Options) FS {
-	return &adapter{under: under, durable: o.Durable, windows: runtime.GOOS == "windows",
-		open: map[string]handles{}}
+	found := traits{hasSync: true}
+	if !o.Durable {
+		found = examine(under)
+	}
+	return newAdapter(under, found, o)
+}
+
+func newAdapter(under hackpadfs.FS, t traits, o Options) *adapter {
+	return &adapter{under: under, traits: t, durable: t.hasSync && !o.IgnoreSyncs,
+		mustSync: o.Durable, windows: runtime.GOOS == "windows", open: map[string]handles{}}
 }
 
 // adapter keeps count of the open handles of each name: in memory, a write through
 // a handle whose file was renamed or removed brings the old name back, and a second handle
 // may never see what the first appended.
 type adapter struct {
-	under   hackpadfs.FS
-	durable bool
-	windows bool
+	under hackpadfs.FS
+	traits
+	durable  bool
+	mustSync bool // a file without Sync is an error
+	windows  bool
 
-	mu   sync.Mutex // also serialises Create, since mem ignores O_EXCL
+	// mu also keeps each change of a name apart from other changes and from ReadDir. mem does them
+	// in several steps, and ignores O_EXCL.
+	mu   sync.RWMutex
 	open map[string]handles
 }
 
@@ -59,6 +78,9 @@ func (a *adapter) Open(name string) (File, error) {
 }
 
 func (a *adapter) OpenAppend(name string) (File, error) {
+	if err := a.checkChange("open", name); err != nil {
+		return nil, err
+	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.open[name].inUse() {
@@ -88,7 +110,7 @@ func (a *adapter) CreateLike(name, like string) (File, error) {
 const ordinary = hackpadfs.FileMode(0o644)
 
 func (a *adapter) create(name string, perm hackpadfs.FileMode) (File, error) {
-	if err := checkPaths("create", name); err != nil {
+	if err := a.checkChange("create", name); err != nil {
 		return nil, err
 	}
 	a.mu.Lock()
@@ -97,6 +119,11 @@ func (a *adapter) create(name string, perm hackpadfs.FileMode) (File, error) {
 		return nil, ErrExist.In(name, 0).WithCause(fs.ErrExist)
 	} else if !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("creating %s: %w", name, err)
+	}
+	if a.isKeyValue { // it would create a file below a file
+		if err := a.checkParent(name); err != nil {
+			return nil, fmt.Errorf("creating %s: %w", name, err)
+		}
 	}
 	const flags = hackpadfs.FlagReadWrite | hackpadfs.FlagAppend |
 		hackpadfs.FlagCreate | hackpadfs.FlagExclusive
@@ -115,15 +142,41 @@ func (a *adapter) openLocked(name string, flags int, perm hackpadfs.FileMode) (F
 	if err != nil {
 		return nil, err // f may be a non-nil shell beside an error; it is dropped
 	}
+	writer, isDir := flags&hackpadfs.FlagAppend != 0, false
+	if a.isKeyValue { // it would treat a directory as an empty file
+		info, err := f.Stat()
+		isDir = err == nil && info.IsDir()
+	}
+	if isDir && writer {
+		_ = f.Close() // nothing was written
+		return nil, &fs.PathError{Op: "open", Path: name, Err: hackpadfs.ErrIsDir}
+	}
 	h := a.open[name]
-	writer := flags&hackpadfs.FlagAppend != 0
 	if writer {
 		h.writer = true
 	} else {
 		h.readers++
 	}
 	a.open[name] = h
-	return &file{fs: a, name: name, under: f, writer: writer}, nil
+	return &file{fs: a, name: name, under: f, writer: writer, isDir: isDir}, nil
+}
+
+// checkChange returns an error if a name is not valid, or if the file system must not be changed.
+func (a *adapter) checkChange(op string, names ...string) error {
+	if a.hidesErrors {
+		return &fs.PathError{Op: op, Path: names[0], Err: errHidesErrors}
+	}
+	return checkPaths(op, names...)
+}
+
+// checkParent returns an error unless name is in a directory that exists.
+func (a *adapter) checkParent(name string) error {
+	parent := path.Dir(name)
+	e, err := a.Stat(parent)
+	if err == nil && e.Regular { // anything else may be a link to a directory
+		return &fs.PathError{Op: "stat", Path: parent, Err: hackpadfs.ErrNotDir}
+	}
+	return err
 }
 
 func (a *adapter) closed(f *file) {
@@ -146,7 +199,9 @@ func (a *adapter) ReadDir(name string) ([]Entry, error) {
 	if err := checkPaths("readdir", name); err != nil {
 		return nil, err
 	}
+	a.mu.RLock()
 	list, err := hackpadfs.ReadDir(a.under, name)
+	a.mu.RUnlock()
 	if err != nil {
 		return nil, err
 	}
@@ -184,15 +239,20 @@ func (a *adapter) Stat(name string) (Entry, error) {
 }
 
 func (a *adapter) MkdirAll(name string) error {
-	if err := checkPaths("mkdir", name); err != nil {
+	if err := a.checkChange("mkdir", name); err != nil {
 		return err
 	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
 	return hackpadfs.MkdirAll(a.under, name, 0o755)
 }
 
 func (a *adapter) Remove(name string) error {
-	if err := checkPaths("remove", name); err != nil {
+	if err := a.checkChange("remove", name); err != nil {
 		return err
+	}
+	if name == "." { // mem would remove its root, and nothing could be created after that
+		return &fs.PathError{Op: "remove", Path: name, Err: hackpadfs.ErrInvalid}
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -203,7 +263,7 @@ func (a *adapter) Remove(name string) error {
 }
 
 func (a *adapter) Rename(from, to string) error {
-	if err := checkPaths("rename", from, to); err != nil {
+	if err := a.checkChange("rename", from, to); err != nil {
 		return err
 	}
 	a.mu.Lock()
@@ -213,16 +273,17 @@ func (a *adapter) Rename(from, to string) error {
 			return ErrInUse.In(name, 0)
 		}
 	}
-	// mem would put a file in a directory's place, and into a directory that is not there.
+	// mem would put a file in a directory's place.
 	if e, err := a.Stat(to); err == nil && e.Dir {
 		return ErrExist.In(to, 0).WithCause(fs.ErrExist)
-	}
-	if _, err := a.Stat(path.Dir(to)); err != nil {
-		return fmt.Errorf("renaming %s to %s: %w", from, to, err)
 	}
 	// mem would move a directory into itself, and so lose everything in it.
 	if from == "." || strings.HasPrefix(to, from+"/") {
 		return fmt.Errorf("renaming %s to %s, which is inside it: %w", from, to, hackpadfs.ErrInvalid)
+	}
+	// mem would put a file below a file, or into a missing directory.
+	if err := a.checkParent(to); err != nil {
+		return fmt.Errorf("renaming %s to %s: %w", from, to, err)
 	}
 	return hackpadfs.Rename(a.under, from, to)
 }
@@ -250,7 +311,7 @@ func (a *adapter) SyncDir(name string) error {
 	if err != nil {
 		return err
 	}
-	err = hackpadfs.SyncFile(d)
+	err = a.sync(d)
 	if a.windows && errors.Is(err, fs.ErrPermission) {
 		err = nil // Windows flushes only writable handles, and Go opens directories read-only
 	}
@@ -260,102 +321,14 @@ func (a *adapter) SyncDir(name string) error {
 	return err
 }
 
-// file guards its handle: those of mem may not be used from two goroutines at once, panic
-// when written to after Close, and answer io.EOF beside a full read.
-type file struct {
-	fs     *adapter
-	name   string
-	writer bool
-
-	mu    sync.RWMutex
-	under hackpadfs.File // nil after Close
-}
-
-func (f *file) ReadAt(p []byte, pos int64) (int, error) {
-	f.mu.RLock()
-	defer f.mu.RUnlock()
-	if f.under == nil {
-		return 0, ErrClosed.In(f.name, 0)
+// sync skips a file that cannot be synced, as in the part of a mount that is in memory.
+func (a *adapter) sync(f hackpadfs.File) error {
+	err := error(hackpadfs.ErrNotImplemented)
+	if syncer, ok := f.(hackpadfs.SyncerFile); ok {
+		err = syncer.Sync()
 	}
-	n, err := hackpadfs.ReadAtFile(f.under, p, pos)
-	if n == len(p) {
-		err = nil
-	}
-	return n, err
-}
-
-func (f *file) Append(p []byte) (int, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.under == nil {
-		return 0, ErrClosed.In(f.name, 0)
-	}
-	n, err := hackpadfs.WriteFile(f.under, p)
-	if err == nil && n < len(p) {
-		err = io.ErrShortWrite
-	}
-	return n, err
-}
-
-func (f *file) Truncate(size int64) error {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.under == nil {
-		return ErrClosed.In(f.name, 0)
-	}
-	err := hackpadfs.TruncateFile(f.under, size)
-	if f.fs.windows && f.writer && errors.Is(err, fs.ErrPermission) {
-		return f.truncateByName(size)
-	}
-	return err
-}
-
-// truncateByName truncates through a second handle: on Windows an append handle lacks the right
-// to. The name still refers to this file, because an open file cannot be renamed or removed.
-func (f *file) truncateByName(size int64) error {
-	second, err := hackpadfs.OpenFile(f.fs.under, f.name, hackpadfs.FlagWriteOnly, 0)
-	if err != nil {
-		return err
-	}
-	return errors.Join(hackpadfs.TruncateFile(second, size), second.Close())
-}
-
-func (f *file) Size() (int64, error) {
-	f.mu.RLock()
-	defer f.mu.RUnlock()
-	if f.under == nil {
-		return 0, ErrClosed.In(f.name, 0)
-	}
-	info, err := f.under.Stat()
-	if err != nil {
-		return 0, err
-	}
-	return info.Size(), nil
-}
-
-// Sync holds the lock for reading only, so that readers go on beside it; appends wait for
-// it nowhere but in mem, where there is nothing to wait for.
-func (f *file) Sync() error {
-	f.mu.RLock()
-	under := f.under
-	f.mu.RUnlock()
-	if under == nil {
-		return ErrClosed.In(f.name, 0)
-	}
-	if !f.fs.durable {
+	if !a.mustSync && errors.Is(err, hackpadfs.ErrNotImplemented) {
 		return nil
 	}
-	return hackpadfs.SyncFile(under)
-}
-
-func (f *file) Close() error {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.under == nil {
-		return ErrClosed.In(f.name, 0)
-	}
-	err := f.under.Close()
-	f.under = nil
-	f.fs.closed(f)
 	return err
 }

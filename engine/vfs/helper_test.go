@@ -4,9 +4,20 @@ import (
 	"errors"
 	"testing"
 
+	"kaenlog/engine/crashfs"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
 )
+
+func init() {
+	vfstest.Kinds = append(vfstest.Kinds,
+		vfstest.Kind{Name: "mem", Fresh: func(t testing.TB) vfs.FS {
+			return vfs.FromHackpad(bare(t), vfs.Options{})
+		}},
+		vfstest.Kind{Name: "crashfs", Fresh: func(testing.TB) vfs.FS {
+			return vfs.FromHackpad(crashfs.New(), vfs.Options{})
+		}})
+}
 
 // memory gives an empty file system, and onEach runs a test on one of each kind.
 var memory, onEach = vfstest.Empty, vfstest.OnEach

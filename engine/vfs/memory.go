@@ -20,7 +20,7 @@ func NewMemory() (FS, error) {
 	if err != nil {
 		return nil, fmt.Errorf("creating an in-memory file system: %w", err)
 	}
-	return FromHackpad(m, Options{}), nil
+	return newAdapter(m, traits{isKeyValue: true}, Options{}), nil // its store refuses nothing
 }
 
 // memoryStore holds the files of hackpadfs/keyvalue by directory. hackpadfs/mem is the same file

@@ -13,7 +13,6 @@ import (
 	"github.com/hack-pad/hackpadfs"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
 	"kaenlog/engine/kafkaapi"
@@ -80,7 +79,7 @@ var directoryCalls = map[string]pathCall{
 func TestAnInvalidPathIsExplainedAndChangesNothing(t *testing.T) {
 	calls := maps.Clone(pathCalls)
 	maps.Copy(calls, directoryCalls)
-	onEachAndCrashFS(t, func(t *testing.T, fsys vfs.FS) {
+	onEach(t, func(t *testing.T, fsys vfs.FS) {
 		before := fill(t, fsys)
 		for what, call := range calls {
 			for _, name := range invalidPaths {
@@ -107,7 +106,7 @@ func TestAnInvalidPathIsExplainedAndChangesNothing(t *testing.T) {
 func TestTheRootIsAValidDirectory(t *testing.T) {
 	for what, call := range directoryCalls {
 		t.Run(what, func(t *testing.T) {
-			onEachAndCrashFS(t, func(t *testing.T, fsys vfs.FS) {
+			onEach(t, func(t *testing.T, fsys vfs.FS) {
 				if err := call(fsys, "."); err != nil {
 					t.Error(err)
 				}
@@ -117,7 +116,7 @@ func TestTheRootIsAValidDirectory(t *testing.T) {
 }
 
 func TestNothingIsRenamedIntoItself(t *testing.T) {
-	onEachAndCrashFS(t, func(t *testing.T, fsys vfs.FS) {
+	onEach(t, func(t *testing.T, fsys vfs.FS) {
 		before := fill(t, fsys)
 		for from, to := range map[string]string{".": "new", "log": "log/new", "file": "file/new"} {
 			want(t, fsys.Rename(from, to), hackpadfs.ErrInvalid)
@@ -148,13 +147,6 @@ func TestAnotherFSMayAcceptAnyRelativePath(t *testing.T) {
 	}
 	want(t, vfs.MkdirAllSync(fsys, "/e"), fs.ErrInvalid)
 	want(t, salvage(fsys, "log", "/e"), fs.ErrInvalid)
-}
-
-func onEachAndCrashFS(t *testing.T, test func(*testing.T, vfs.FS)) {
-	onEach(t, test)
-	t.Run("crashfs", func(t *testing.T) {
-		test(t, vfs.FromHackpad(crashfs.New(), vfs.Options{Durable: true}))
-	})
 }
 
 // fill creates the file "file" and the partition "log", and returns the contents of fsys.

@@ -23,7 +23,7 @@ func (a *adapter) ModifiedMs(name string) (int64, error) {
 
 // SetModifiedMs sets a file's modification time.
 func (a *adapter) SetModifiedMs(name string, ms int64) error {
-	if err := checkPaths("chtimes", name); err != nil {
+	if err := a.checkChange("chtimes", name); err != nil {
 		return err
 	}
 	return hackpadfs.Chtimes(a.under, name, time.UnixMilli(ms), time.UnixMilli(ms))

@@ -47,13 +47,13 @@ type FS interface {
 
 	// OpenAppend opens an existing file for reading and appending.
 	//
-	// Errors: fs.ErrNotExist; ErrInUse while it is open in any way.
+	// Errors: fs.ErrNotExist; ErrInUse while it is open in any way; EISDIR for a directory.
 	OpenAppend(name string) (File, error)
 
 	// Create makes a new empty file, open for reading and appending.
 	//
 	// Durability: neither the file nor its name, until File.Sync and SyncDir.
-	// Errors: ErrExist when the name is taken, and nothing has changed then.
+	// Errors: ErrExist when the name is taken, and nothing has changed then; ENOTDIR below a file.
 	Create(name string) (File, error)
 
 	// CreateLike is Create for a file that no more people may use than the one named like.
@@ -70,7 +70,7 @@ type FS interface {
 	// after SyncDir of each parent; MkdirAllSync does both.
 	MkdirAll(name string) error
 
-	// Remove removes a file or an empty directory.
+	// Remove removes a file or an empty directory, but not the root.
 	//
 	// Errors: fs.ErrNotExist; ErrInUse while the file is open.
 	Remove(name string) error
@@ -94,7 +94,7 @@ type FS interface {
 }
 
 // File is an open file. Writing goes to the file's real end, wherever that is: there is no
-// way to write elsewhere.
+// way to write elsewhere. A file from Open refuses Append and Truncate with fs.ErrPermission.
 //
 // Concurrency: all methods may be called from many goroutines; a read beside an append
 // sees the bytes before it or after it.

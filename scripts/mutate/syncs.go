@@ -111,13 +111,13 @@ var syncMutations = []mutation{
 	{
 		name: "no sync of a directory in the adapter",
 		edits: []edit{{"engine/vfs/hackpad.go",
-			"\terr = hackpadfs.SyncFile(d)\n", "\terr = nil\n"}},
+			"\terr = a.sync(d)\n", "\terr = nil\n"}},
 		packages: powerCuts,
 	},
 	{
 		name: "no sync of a file in the adapter",
-		edits: []edit{{"engine/vfs/hackpad.go",
-			"\treturn hackpadfs.SyncFile(under)\n", "\treturn nil\n"}},
+		edits: []edit{{"engine/vfs/hackpadfile.go",
+			"\treturn f.fs.sync(under)\n", "\treturn nil\n"}},
 		packages: powerCuts,
 	},
 	{

@@ -19,7 +19,7 @@ func (n *Node) mount(disk *crashfs.FS) {
 
 // releaseFiles forgets the files that a process had open.
 func (n *Node) releaseFiles() {
-	n.fs = vfs.FromHackpad(n.disk, vfs.Options{Durable: !n.cluster.cfg.IgnoreSyncs})
+	n.fs = vfs.FromHackpad(n.disk, vfs.Options{Durable: true, IgnoreSyncs: n.cluster.cfg.IgnoreSyncs})
 }
 
 // reader returns a file system that can read the files that the broker has open.
@@ -27,7 +27,7 @@ func (n *Node) reader() vfs.FS {
 	if n.disk == nil {
 		return n.fs
 	}
-	return vfs.FromHackpad(n.disk, vfs.Options{})
+	return vfs.FromHackpad(n.disk, vfs.Options{Durable: true, IgnoreSyncs: true})
 }
 
 // listSegments reads the directories of all partitions.
