@@ -13,7 +13,7 @@ import os
 import sys
 from typing import Any
 
-from confluent_kafka import Consumer, KafkaException, Message, TopicPartition
+from confluent_kafka import Consumer, KafkaException, Message, Producer, TopicPartition
 
 BROKERS = os.environ.get("BOOTSTRAP_SERVERS", "127.0.0.1:9092")
 
@@ -21,8 +21,10 @@ owned: dict[str, list[str]] = {}  # each kitchen's partitions, once a rebalance 
 
 
 def main() -> None:
+    # A producer's question creates the topic, but a consumer's does not.
+    with Producer({"bootstrap.servers": BROKERS, "log_level": 2}) as till:
+        till.list_topics("orders", timeout=15)  # fails if no broker is running
     with open_kitchen("kitchen-1") as first:
-        first.list_topics("orders", timeout=15)  # fails if no broker is running
         show_owners({"kitchen-1": first})
         with open_kitchen("kitchen-2") as second:
             show_owners({"kitchen-1": first, "kitchen-2": second})
