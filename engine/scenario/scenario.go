@@ -31,6 +31,9 @@ type Options struct {
 	JSON     bool  // collect what Session.JSON needs; that then counts as the output
 	MaxBytes int64 // a lower limit for the log and the output; 0 is MaxBytes
 
+	// MaxOperations, if positive, lowers the limit on operations, which bounds the time of a run.
+	MaxOperations int64
+
 	// Story adds messages, state and answers to Session.JSON, and enables Session.Mermaid. It has a
 	// limit of MaxBytes to itself. site/docs/json.md describes it.
 	Story bool
@@ -41,6 +44,9 @@ type Options struct {
 
 	// Monitor may be nil. It has no effect on the result.
 	Monitor Monitor
+
+	// Done may be nil. Closing it ends the run, with an error that has CodeLimit.
+	Done <-chan struct{}
 }
 
 // Monitor is told how far a long run is. A short run tells it nothing.
@@ -94,7 +100,7 @@ type File struct {
 
 func (o Options) internal() run.Options {
 	return run.Options{Thai: o.Thai, JSON: o.JSON, MaxBytes: o.MaxBytes, Story: o.Story, Goal: o.Goal,
-		Monitor: o.Monitor}
+		Monitor: o.Monitor, MaxOperations: o.MaxOperations, Done: o.Done}
 }
 
 // Session is a scenario in progress.

@@ -29,7 +29,7 @@ type Options struct {
 // write to meanwhile through another adapter of this process.
 //
 // A file system of hackpadfs/keyvalue, other than hackpadfs/mem, can only be read: each change
-// fails with errors.ErrUnsupported. That package reports success for a write that its store refused.
+// fails with errors.ErrUnsupported. That package reports success when its store refuses a write.
 func FromHackpad(under hackpadfs.FS, o Options) FS {
 	found := traits{hasSync: true}
 	if !o.Durable {

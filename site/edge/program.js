@@ -48,7 +48,7 @@ globalThis.Go = class extends Go {
 
 /**
  * How long to wait for an instance that has gone idle without answering. This does not bound a run,
- * because a timer cannot interrupt wasm: see `limits` in wrangler.jsonc.
+ * because a timer cannot interrupt wasm: the API's own limits do that.
  */
 const STALL_TIMEOUT_MS = 20_000;
 

@@ -26,6 +26,7 @@ func main() {
 	debug.SetMemoryLimit(64 << 20) // collect well before maxEdgeMemory of scripts/site/build
 	context := js.Global().Get("context")
 	handler := httpapi.New(context.Get("env").Get("KLOG_BUILD").String())
+	handler.MaxOperations = httpapi.EdgeOperations
 	body := context.Get("ctx").Get("klogBody")
 	workers.Serve(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if body.Truthy() {

@@ -17,6 +17,10 @@ const (
 	MaxPlayBytes    = 4 << 20 // of the log, and of the output, of POST /v1/play
 )
 
+// EdgeOperations is the edge worker's Handler.MaxOperations. It keeps any request well within the
+// CPU time that Cloudflare allows by default: see site/docs/limits.md.
+const EdgeOperations = 2_000_000
+
 // Cache lifetimes in seconds.
 //
 // Deprecated: the handler does not use them. Its URLs name no build, so caches must revalidate
@@ -28,6 +32,10 @@ const (
 
 // Handler answers requests. Concurrency: any number at once.
 type Handler struct {
+	// MaxOperations, if positive, limits the simulator's operations for one request. Set it before
+	// the first request.
+	MaxOperations int64
+
 	build string
 	runs  *api.API
 

@@ -11,6 +11,9 @@ import (
 
 const scriptField = "script"
 
+// statusClientLeft is what nginx logs for a client that has closed its connection.
+const statusClientLeft = 499
+
 var playSpec = demo.Spec{Flags: cli.PlayFlags()}
 
 // play answers POST /v1/play.
@@ -28,17 +31,23 @@ func (h *Handler) play(w http.ResponseWriter, r *http.Request, _ string) answer 
 		return problem(*wrong)
 	}
 	options := cli.PlayOptions(flags.values, kind == kindJSON)
-	options.MaxBytes = MaxPlayBytes
+	options.MaxBytes, options.MaxOperations = MaxPlayBytes, h.MaxOperations
+	if options.Goal != "" { // which plays the script a second time
+		options.MaxOperations = (h.MaxOperations + 1) / 2
+	}
+	options.Done = r.Context().Done()
 	s := scenario.Play(script, options)
 	for _, e := range s.Errors() {
 		p := Problem{Status: http.StatusBadRequest, Reason: ReasonScript, Field: scriptField,
 			Line: e.Line, Column: e.Column,
 			Detail: fmt.Sprintf("line %d, column %d: %s", e.Line, e.Column, e.Message)}
-		switch e.Code {
-		case scenario.CodeLimit:
+		switch {
+		case e.Code == scenario.CodeLimit && r.Context().Err() != nil:
+			return answer{statusClientLeft, http.Header{}, nil}
+		case e.Code == scenario.CodeLimit:
 			p.Status, p.Reason = http.StatusRequestEntityTooLarge, ReasonTooLong
 			return problem(p)
-		case scenario.CodeSyntax:
+		case e.Code == scenario.CodeSyntax:
 			return problem(p)
 		}
 	}

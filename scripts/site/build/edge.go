@@ -70,7 +70,7 @@ func Edge(ctx context.Context, root, out, at string, bare bool, stdout io.Writer
 		}
 	}
 	fmt.Fprintf(stdout, "wrote the worker and the site to %s\n", out)
-	fmt.Fprintln(stdout, "note: the API and the worker's CPU limit need a paid Cloudflare plan")
+	fmt.Fprintln(stdout, "note: the API needs a paid Cloudflare plan")
 	return nil
 }
 

@@ -50,9 +50,6 @@ func TestTheScriptOfTheEdgeKnowsTheDemosAndTheProgram(t *testing.T) {
 type wranglerSettings struct {
 	Main   string
 	Assets struct{ Directory, Binding string }
-	Limits struct {
-		CPUMs int `json:"cpu_ms"`
-	}
 }
 
 func readEdgeSettings(t *testing.T) wranglerSettings {
@@ -74,13 +71,6 @@ func TestTheEdgesSettingsNameWhatIsBuilt(t *testing.T) {
 	if settings.Main != "worker/worker.js" || settings.Assets.Directory != "site" ||
 		settings.Assets.Binding != "ASSETS" {
 		t.Errorf("%+v", settings)
-	}
-}
-
-func TestTheEdgeAsksForCloudflaresMaximumCPUTime(t *testing.T) {
-	const maxCPUMs = 300_000
-	if got := readEdgeSettings(t).Limits.CPUMs; got != maxCPUMs {
-		t.Errorf("limits.cpu_ms is %d: use %d, so that a slow script gets our 413", got, maxCPUMs)
 	}
 }
 

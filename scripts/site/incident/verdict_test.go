@@ -9,6 +9,7 @@ import (
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/testtier"
+	"kaenlog/wasm/httpapi"
 )
 
 // singleChoiceScripts returns the script of each choice by its name, and the unchanged one.
@@ -28,9 +29,11 @@ func changedScript(t *testing.T, in *Incident, choices ...Choice) string {
 	return script
 }
 
-// missedGoals plays a script. It fails the test for any error but a missed goal.
+// missedGoals plays a script. It fails the test for any error but a missed goal, so also if the
+// script needs more operations than the edge worker allows.
 func missedGoals(t *testing.T, in *Incident, script string) []*scenario.Error {
-	missed := scenario.Play([]byte(script+in.GoalText("en")), scenario.Options{}).Errors()
+	options := scenario.Options{MaxOperations: httpapi.EdgeOperations}
+	missed := scenario.Play([]byte(script+in.GoalText("en")), options).Errors()
 	for _, err := range missed {
 		if err.Code != scenario.CodeExpect {
 			t.Errorf("%s: %v\n%s", in.Name, err, script)

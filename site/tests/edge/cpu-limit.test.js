@@ -1,5 +1,5 @@
 // A slow script is stopped by the API's own limits, and not by Cloudflare's limit on CPU time. The
-// local runtime does not enforce that limit, so these tests check the setting and the response.
+// local runtime does not enforce that limit, so these tests check the settings and the response.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -13,9 +13,9 @@ import { built, fetchUnpooled, start } from "./edge.js";
 
 const WRANGLER = fileURLToPath(new URL("../../node_modules/.bin/wrangler", import.meta.url));
 
-test("wrangler accepts the built settings, with their CPU limit", () => {
+test("wrangler accepts the built settings, which need no CPU limit", () => {
   const config = join(built, "wrangler.jsonc");
-  assert.equal(readConfig({ config }).limits?.cpu_ms, 300_000);
+  assert.equal(readConfig({ config }).limits, undefined);
 
   const env = { ...process.env, WRANGLER_HIDE_BANNER: "true" }; // the banner looks for updates
   const { status, stdout, stderr } = spawnSync(WRANGLER, ["deploy", "--dry-run", "-c", config],
@@ -25,7 +25,7 @@ test("wrangler accepts the built settings, with their CPU limit", () => {
   assert.doesNotMatch(stderr, /wrangler\.jsonc/); // an unknown setting is only a warning
 });
 
-test("a consumer that retries for days gets the API's own 413", { timeout: 600_000 }, async (t) => {
+test("a consumer that retries for days gets the API's own 413", { timeout: 120_000 }, async (t) => {
   const edge = await start();
   t.after(() => edge.stop());
   const body = [
@@ -38,4 +38,13 @@ test("a consumer that retries for days gets the API's own 413", { timeout: 600_0
   assert.equal(response.status, 413);
   const { reason, line } = await response.json();
   assert.deepEqual({ reason, line }, { reason: "too-long", line: 4 });
+});
+
+test("the worker refuses a script that fits the limit of klog serve-http", async (t) => {
+  const edge = await start();
+  t.after(() => edge.stop());
+  const body = "config mode=kafka replicas=3 partitions=3\nwait 12h";
+  const response = await fetchUnpooled(`${edge.origin}/v1/play`, { method: "POST", body });
+  assert.equal(response.status, 413);
+  assert.match((await response.json()).detail, /limit of work/);
 });

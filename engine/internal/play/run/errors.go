@@ -55,9 +55,10 @@ var (
 	errWork       = message{"the bytes sent and read exceed the limit of {0}: " +
 		"resend, fetch or restart less often, and leave fewer requests waiting",
 		"ข้อมูลที่ส่งและอ่านรวมกันเกินขีดจำกัด {0} ให้ลด resend, fetch, restart หรือ request ที่รอค้าง"}
-	errOperations = message{"the operations on files and records exceed the limit of {0} million: " +
+	errCancelled  = message{"the run was cancelled", "การรันถูกยกเลิก"}
+	errOperations = message{"the operations on files and records exceed the limit of {0}: " +
 		"compact, fetch, poll or resend less often, or use fewer segments",
-		"งานที่ทำกับไฟล์และ record รวมกันเกินขีดจำกัด {0} ล้านครั้ง " +
+		"งานที่ทำกับไฟล์และ record รวมกันเกินขีดจำกัด {0} ครั้ง " +
 			"ให้ลด compact, fetch, poll, resend หรือจำนวน segment"}
 )
 

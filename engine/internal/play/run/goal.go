@@ -17,10 +17,13 @@ const codeScript = "script"
 func (s *Session) replay(story bool) *Session {
 	again := New(Options{Thai: s.options.Thai, MaxBytes: s.options.MaxBytes, Story: story,
 		JSON: story && s.options.Playground, Playground: s.options.Playground,
-		Evidence:  s.options.Evidence,
+		Evidence: s.options.Evidence, MaxOperations: s.options.MaxOperations, Done: s.options.Done,
 		Unwatched: !story}) // a story ends where the transcript exceeds its limit
 	for _, c := range s.commands {
 		again.Run(c)
+		if again.cluster != nil && again.cluster.Cancelled() {
+			break
+		}
 	}
 	return again
 }

@@ -18,7 +18,7 @@ func newKafkaMode(s *runner) *kafkaMode {
 }
 
 func (s *kafkaMode) start() error {
-	s.config.MaxOperations = max(maxOperations, s.scaled(maxKafkaOperations))
+	s.config.MaxOperations = s.limitOperations(max(maxOperations, s.scaled(maxKafkaOperations)))
 	s.kafka = kafka.New(s.config)
 	s.cluster = s.kafka.Cluster
 	s.eventLimit = s.scaled(maxEvents)

@@ -36,10 +36,11 @@ type runner struct {
 	table   map[string]action // the commands of that mode, by name
 	cluster *sim.Cluster
 
-	maxBytes   int64 // see Options
-	events     int   // observed so far
-	eventLimit int64 // 0 for none
-	ahead      foresight
+	maxBytes         int64 // see Options
+	callerOperations int64 // Options.MaxOperations
+	events           int   // observed so far
+	eventLimit       int64 // 0 for none
+	ahead            foresight
 
 	worksDuringWaits bool   // so the simulated time says how far a script is
 	onLongWait       func() // called now and then during a wait, which may have no events
@@ -48,6 +49,14 @@ type runner struct {
 	last    results
 	revoked []event.MemberEvent // since the last poll or rebalance began
 	misses  []miss              // of the running command
+}
+
+// limitOperations returns a mode's limit on operations, or the caller's if that is lower.
+func (s *runner) limitOperations(limit int64) int64 {
+	if s.callerOperations > 0 {
+		return min(limit, s.callerOperations)
+	}
+	return limit
 }
 
 func (s *runner) configure(c *command) *Error {

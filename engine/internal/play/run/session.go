@@ -36,12 +36,14 @@ const maxOperations = 50_000_000
 // grows past any limit.
 const yieldEvery = 16
 
-// Options control a run. See scenario.Options for the first six.
+// Options control a run. See scenario.Options for the first eight.
 type Options struct {
 	Thai, JSON, Story bool
 	MaxBytes          int64
+	MaxOperations     int64
 	Goal              string
 	Monitor           Monitor
+	Done              <-chan struct{}
 
 	// Evidence adds the clients' logs, the tools' tables and the metrics to a story in Kafka mode.
 	Evidence bool
@@ -100,19 +102,21 @@ func New(o Options) *Session {
 	words := narration.Language{Thai: o.Thai}
 	s := &Session{options: o, Parser: syntax.NewParser(words)}
 	s.runner = runner{
-		language:   language{words},
-		model:      model.New(),
-		given:      meta.Given{},
-		maxBytes:   o.MaxBytes,
-		onLongWait: s.reportProgress,
+		language:         language{words},
+		model:            model.New(),
+		given:            meta.Given{},
+		maxBytes:         o.MaxBytes,
+		callerOperations: o.MaxOperations,
+		onLongWait:       s.reportProgress,
 		config: sim.Config{
-			NowMs:         sim.StartMs,
-			Observe:       s.observe,
-			Settings:      meta.Defaults(meta.Scenario),
-			MaxWork:       workFactor * o.MaxBytes,
-			MaxOperations: maxOperations,
+			NowMs:    sim.StartMs,
+			Observe:  s.observe,
+			Settings: meta.Defaults(meta.Scenario),
+			MaxWork:  workFactor * o.MaxBytes,
+			Done:     o.Done,
 		},
 	}
+	s.config.MaxOperations = s.limitOperations(maxOperations)
 	s.model.Apply(event.Event{TimeMs: sim.StartMs, What: event.Paused{}}, nil) // sets its clock
 	if !o.Unwatched {
 		s.out = transcript.New(s.model, words, o.JSON, o.MaxBytes)
@@ -314,6 +318,9 @@ func (s *runner) hasTooManyEvents() bool {
 func (s *Session) checkLimits(c *command) *Error {
 	if s.cluster == nil {
 		return nil
+	}
+	if s.cluster.Cancelled() {
+		return s.impossible(c, errCancelled)
 	}
 	isFull := func(b *model.Broker) bool { return b.LogBytes() > s.maxBytes }
 	if slices.ContainsFunc(s.model.Brokers, isFull) {

@@ -77,7 +77,7 @@ func (s *stepMode) exceededLimit(c *command) *Error {
 	case s.cluster.Work() > s.config.MaxWork:
 		return s.impossible(c, errWork, syntax.SizeText(s.config.MaxWork))
 	case s.cluster.Operations() > s.config.MaxOperations:
-		return s.impossible(c, errOperations, s.config.MaxOperations/1e6)
+		return s.impossible(c, errOperations, s.config.MaxOperations)
 	}
 	return nil
 }

@@ -39,6 +39,9 @@ type Config struct {
 	// If positive, the cluster is Exhausted once Work or Operations exceeds its limit.
 	MaxWork, MaxOperations int64
 
+	// The cluster is also Exhausted once Done is closed. It may be nil.
+	Done <-chan struct{}
+
 	// If positive, the operating system syncs a segment that has been dirty for this long.
 	WritebackMs int64
 

@@ -62,9 +62,19 @@ func (c *Cluster) spendCompaction(r partition.CompactionReport) {
 // Abandon ends the work in progress early, for a caller that has exceeded a limit of its own.
 func (c *Cluster) Abandon() { c.abandoned = true }
 
-// Exhausted reports whether the cluster is abandoned, or has exceeded a limit of its Config.
+// Cancelled reports whether Config.Done is closed.
+func (c *Cluster) Cancelled() bool {
+	select {
+	case <-c.cfg.Done:
+		return true
+	default:
+		return false
+	}
+}
+
+// Exhausted reports whether the cluster is abandoned or cancelled, or has exceeded a limit.
 func (c *Cluster) Exhausted() bool {
-	return c.abandoned || c.cfg.MaxWork > 0 && c.work > c.cfg.MaxWork ||
+	return c.abandoned || c.Cancelled() || c.cfg.MaxWork > 0 && c.work > c.cfg.MaxWork ||
 		c.cfg.MaxOperations > 0 && c.Operations() > c.cfg.MaxOperations
 }
 

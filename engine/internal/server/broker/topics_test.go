@@ -114,7 +114,7 @@ func TestATopicIsNotCreatedOverFilesThatCouldNotBeRemoved(t *testing.T) {
 	})
 	must(t, f.DeleteTopic(p.Topic.ID))
 	_, refused := f.CreateTopic("orders", 1, nil, false)
-	_, err := f.CreateTopic("bills", 1, nil, false) // rewrites the file that has the deleted topic's id
+	_, err := f.CreateTopic("bills", 1, nil, false) // rewrites the file with the deleted topic's id
 	must(t, errors.Join(err, f.boot(alone)))
 	if refused == nil || !strings.Contains(warned, "deleted topic orders") ||
 		f.Metadata().Topic("orders") != nil {
