@@ -41,7 +41,7 @@ type report struct {
 		Index     []struct{ Number, Pos int64 }
 		Repair    *struct {
 			RepairedSize, DroppedBytes, IntactBatches int
-			Refused, Salvage, Force                   string
+			Refused, Salvage                          string
 		}
 	}
 }

@@ -215,12 +215,12 @@ func (r *report) repair() any {
 	plan, err := inspect.Repair(t, inspect.RepairOptions{DryRun: true})
 	isRefused := errors.Is(err, segment.ErrIntactBatches) || errors.Is(err, inspect.ErrNotALog)
 	if isRefused && plan.Behind.Batches > 0 && !plan.KRaft {
-		whole, file := "DIR", r.file.Name
-		if !isSegment(file) { // it is in no partition, and a shell may need its name in quotes
-			whole, file = "FILE", "FILE"
+		target := "DIR"
+		if !isSegment(r.file.Name) { // so it is in no partition
+			target = "FILE"
 		}
 		return cli.AppendObject(nil, "intactBatches", plan.Behind.Batches,
-			"salvage", "klog recover "+whole+" --salvage NEW", "force", "klog recover "+file+" --force")
+			"salvage", "klog recover "+target+" --salvage NEW", "force", "klog recover FILE --force")
 	} else if err != nil {
 		return cli.AppendObject(nil, "refused", err.Error())
 	}
