@@ -20,6 +20,12 @@ export function offerView(t, { title, script, open }, more) {
       button(t("play.others.open"), () => open(script), { isSingle: true }), more)];
 }
 
+/**
+ * The fold is at the foot of its card, so the first script's buttons may open out of view.
+ * @param {HTMLElement} marker which is not in the document yet
+ */
+const reveal = (marker) => queueMicrotask(() => marker.scrollIntoView({ block: "nearest" }));
+
 export class OtherScripts {
   #t;
   #fold;
@@ -43,9 +49,10 @@ export class OtherScripts {
    */
   view(title, scripts, { open, remove }) {
     const t = this.#t;
-    const offers = () => scripts.toReversed().map((script) => [
+    const offers = () => scripts.toReversed().map((script, index) => [
       offerView(t, { title, script, open },
         this.#deletion.trigger(script, t("play.others.delete"), { class: "tool" })),
+      index === 0 && h("div", { mount: reveal }),
       this.#deletion.view(script, { question: t("confirm.delete.question"),
         answer: t("confirm.delete"), action: () => remove(script) }),
     ]);
