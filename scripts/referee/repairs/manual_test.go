@@ -53,7 +53,8 @@ var rows = []row{
 	{"a partition with no segment", `-\d+$`, "lost its last segment", nil},
 	{"a directory not named", `/lost\+found$`, "", each("mv DIRECTORY .")},
 	{"`log-start-offset-checkpoint`", `/log-start-offset-checkpoint$`, "", each("mv FILE FILE.cut")},
-	{"another `*-offset-checkpoint`", `(-checkpoint|\.snapshot|/segment-manifest)$`, "", each("mv FILE FILE.cut")},
+	{"another `*-offset-checkpoint`", `(-checkpoint|\.snapshot|/segment-manifest)$`, "",
+		each("mv FILE FILE.cut")},
 	{"`partition.metadata`", `/partition\.metadata$`, "sets the partition aside",
 		each("cp data/orders-1/partition.metadata data/orders-0/")},
 	{"a `.log`, `.index`, `.timeindex` or `.txnindex`", `(\.log|index)(\.swap)?$`,
@@ -128,8 +129,8 @@ func each(command string) func(*operator, []item) {
 	}
 }
 
-// repairLog cuts a partition's tail or rebuilds its indexes. If that is refused or has been done, it
-// salvages the partition.
+// repairLog cuts a partition's tail or rebuilds its indexes. If that is refused or has been done,
+// it salvages the partition.
 func (o *operator) repairLog(found []item) {
 	partition := found[0].partition()
 	if !o.recovered[partition] {
