@@ -22,6 +22,8 @@ func init() {
 // memory gives an empty file system, and onEach runs a test on one of each kind.
 var memory, onEach = vfstest.Empty, vfstest.OnEach
 
+func errOf[T any](_ T, err error) error { return err }
+
 // create makes a file with this content and gives it back open for appending.
 func create(t testing.TB, fsys vfs.FS, name, content string) vfs.File {
 	t.Helper()

@@ -182,8 +182,6 @@ func contents(t *testing.T, fsys vfs.FS, dir string) map[string]string {
 
 func clock() int64 { return 1 }
 
-func errOf[T any](_ T, err error) error { return err }
-
 func closed(opened interface{ Close() error }, err error) error {
 	if err != nil {
 		return err
