@@ -72,7 +72,8 @@ test("a script is answered or refused within 96 MiB", { timeout: 300_000 }, asyn
   const stuck = ["config replicas=2 replica.lag.time.max.ms=365d", "producer p --transactional",
     "txn begin", "send tea", "replicate", "isolate B", "txn commit", "wait 364d"].join("\n");
   for (const [body, status, says] of /** @type {[string, number, RegExp][]} */ ([
-    [stuck, 413, /line 8.* the output exceeds/],
+    [stuck, 413, /line 8.* the operations .* exceed/],
+    [`${"send tea\n".repeat(300)}${"show log\n".repeat(500)}`, 413, /the output exceeds/],
     [`send${" x".repeat(500_000)}`, 413, /"too-long".* memory limit/],
     [`send${" x".repeat(100_000)}`, 200, /100000 records/],
     // Mostly garbage: it fits only if the collector runs while the script does.
