@@ -236,7 +236,11 @@ func TestEveryAPIHonoursEveryAction_CI(t *testing.T) {
 		for _, version := range []int16{a.MinVersion, a.MaxVersion} {
 			t.Run(fmt.Sprint(key.Name(), version), func(t *testing.T) {
 				plain, writes := underRule(t, key, version, "")
-				if plain.wrote != writes || plain.codes != nil && refusalOf(key) == 0 {
+				var unknown []int64 // Metadata says that of each topic that it has just created
+				if key == kmsg.Metadata {
+					unknown = []int64{3, 3}
+				}
+				if plain.wrote != writes || !slices.Equal(plain.codes, unknown) && refusalOf(key) == 0 {
 					t.Fatalf("without a rule: %+v", plain)
 				}
 				want := map[string]faultResult{
@@ -250,6 +254,9 @@ func TestEveryAPIHonoursEveryAction_CI(t *testing.T) {
 					want["topic=b,error=6"] = faultResult{wrote: writes, codes: []int64{6}}
 					want["topic=b,drop-request"] = faultResult{dropped: true}
 					want["topic=c,drop-request"] = plain
+				}
+				if key == kmsg.Metadata {
+					want["topic=b,error=6"] = faultResult{wrote: writes, codes: []int64{3, 6}}
 				}
 				if key == kmsg.OffsetDelete || key == kmsg.OffsetFetch && version > 1 ||
 					key == kmsg.DescribeLogDirs {
