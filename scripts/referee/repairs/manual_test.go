@@ -144,7 +144,8 @@ func (o *operator) repairLog(found []item) {
 
 // salvage accepts the outcomes of transactions that klog cannot keep. The prediction checks them.
 func (o *operator) salvage(about item) {
-	const command = "klog recover data/orders-0 --salvage salvaged-0"
+	const command = "klog recover data/orders-0 --salvage repair-0/salvaged"
+	o.must("mkdir -m 700 repair-0", about)
 	if !o.tryRepair(command, about) {
 		items := o.must(command+" --force", about)
 		if !slices.ContainsFunc(items, func(i item) bool { return i.Type == "transaction" }) {
@@ -152,8 +153,8 @@ func (o *operator) salvage(about item) {
 		}
 		o.save(items, about)
 	}
-	o.must("mv data/orders-0 damaged-0", about)
-	o.must("mv salvaged-0 data/orders-0", about)
+	o.must("mv data/orders-0 repair-0/damaged", about)
+	o.must("mv repair-0/salvaged data/orders-0", about)
 }
 
 // tryRepair runs a command, and saves its report if it succeeds.
@@ -189,7 +190,7 @@ func (o *operator) try(command string, about item) (items []item, exit int) {
 	}
 	name := about.partition()
 	return o.run(strings.NewReplacer("orders-1", partitionName(0), "orders-0", name,
-		"salvaged-0", "salvaged-"+name, "damaged-0", "damaged-"+name,
+		"repair-0", "repair-"+name,
 		"FILE", about.File, "DIRECTORY", about.File).Replace(command))
 }
 

@@ -3,23 +3,30 @@
 package repairhint
 
 import (
+	"fmt"
 	"path"
 	"strconv"
 	"strings"
 )
 
+// replacePartition takes a template for mktemp, and the partition's directory.
+const replacePartition = `repair=$(mktemp -d %[1]s) && ` +
+	`klog recover %[2]s --salvage "$repair/salvaged" && ` +
+	`mv %[2]s "$repair/damaged" && mv "$repair/salvaged" %[2]s`
+
 // Salvage returns the commands that salvage a file or a partition directory. For a directory that
-// is named like a partition, they also put the result in its place. Both copies are kept outside
-// the data root, because Kafka does not start with a stray directory there.
+// is named like a partition, they also put the result in its place.
+//
+// Both copies are kept outside the data root, because Kafka does not start with a stray directory
+// there. The root may be all that keeps them private, so they go into a directory from mktemp,
+// which only its owner can open. Its new name also lets the commands be repeated.
 func Salvage(target string) string {
 	name := path.Base(target)
 	if !isPartitionName(name) {
 		return "`klog recover " + quote(target) + " --salvage NEW`"
 	}
-	outside := path.Join(target, "..", "..", name)
-	dir, salvaged, damaged := quote(target), quote(outside+".salvaged"), quote(outside+".damaged")
-	return "`klog recover " + dir + " --salvage " + salvaged +
-		" && mv " + dir + " " + damaged + " && mv " + salvaged + " " + dir + "`"
+	template := path.Join(target, "..", "..", name+".repair.XXXXXX")
+	return fmt.Sprintf("`"+replacePartition+"`", quote(template), quote(target))
 }
 
 // SalvageOrCut names both ways on when intact batches follow the damage in target. That is a

@@ -7,11 +7,19 @@ import (
 
 func TestASalvageKeepsBothCopiesOutsideTheDataRoot(t *testing.T) {
 	for target, want := range map[string]string{
-		"data/t-0": "data/t-0 --salvage t-0.salvaged && mv data/t-0 t-0.damaged && " +
-			"mv t-0.salvaged data/t-0",
-		"t-0": "t-0 --salvage ../t-0.salvaged && mv t-0 ../t-0.damaged && mv ../t-0.salvaged t-0",
-		"/srv/kafka/t-0": "/srv/kafka/t-0 --salvage /srv/t-0.salvaged && " +
-			"mv /srv/kafka/t-0 /srv/t-0.damaged && mv /srv/t-0.salvaged /srv/kafka/t-0",
+		"data/t-0":       "t-0.repair.XXXXXX",
+		"t-0":            "../t-0.repair.XXXXXX",
+		"/srv/kafka/t-0": "/srv/t-0.repair.XXXXXX",
+		"my logs/a/t-0":  "'my logs/t-0.repair.XXXXXX'",
+	} {
+		if got := Salvage(target); !strings.HasPrefix(got, "`repair=$(mktemp -d "+want+") && ") {
+			t.Errorf("%s: %s", target, got)
+		}
+	}
+}
+
+func TestAnythingElseIsOnlySalvaged(t *testing.T) {
+	for target, want := range map[string]string{
 		"copy.log":      "copy.log --salvage NEW",
 		"-rf":           "./-rf --salvage NEW",
 		"a $HOME's log": `'a $HOME'\''s log' --salvage NEW`,
