@@ -46,8 +46,9 @@ func (f *fixture) klog(command string, wantExit int) string {
 // followSalvage runs the commands that a message suggests for a salvage.
 func (f *fixture) followSalvage(message string) (output string) {
 	f.t.Helper()
-	_, commands, _ := strings.Cut(message, "`klog ")
+	_, commands, _ := strings.Cut(message, " && klog ")
 	commands, _, _ = strings.Cut(commands, "`")
+	commands = strings.NewReplacer(`"`, "", "$", "").Replace(commands) // $repair is ./repair
 	steps := strings.Split(commands, " && mv ")
 	output = f.klog(steps[0], 0)
 	for _, move := range steps[1:] {
@@ -133,9 +134,55 @@ func (f *fixture) removeSegment(base int64) {
 	}
 }
 
+func TestAStartDoesNotReuseTheOffsetsOfALostSegment(t *testing.T) {
+	for _, bases := range [][]int64{{3}, {2, 3}, {0, 1, 2, 3}} {
+		for _, restores := range []bool{false, true} {
+			f := withSegments(t)
+			f.stop()
+			backup := f.contentsOf("t-0")
+			for _, base := range bases {
+				f.removeSegment(base)
+			}
+			var err error
+			for range 2 {
+				if _, err = Open(f.cfg); err == nil || !strings.Contains(err.Error(), "3.log is missing") {
+					t.Fatalf("without %v: %v", bases, err)
+				}
+			}
+			wantEnd := bases[0]
+			if restores {
+				wantEnd = 4
+				f.restore("t-0", backup)
+			} else if output := f.followSalvage(err.Error()); !strings.Contains(output, "lost: ") {
+				t.Errorf("without %v, the salvage prints %s", bases, output)
+			}
+			f.boot(f.disk)
+			if got := f.produce("t", unnumbered()).BaseOffset; got != wantEnd {
+				t.Errorf("without %v, restored %v: the next offset is %d", bases, restores, got)
+			}
+			f.stop()
+			f.klog("verify data", 0)
+		}
+	}
+}
+
+// restore writes the segments and indexes of a backup into a directory of the data root.
+func (f *fixture) restore(dir string, backup map[string]string) {
+	f.t.Helper()
+	for name, content := range backup {
+		if !strings.HasSuffix(name, ".log") && !strings.HasSuffix(name, "index") {
+			continue
+		}
+		err := atomicfile.Write(f.cfg.FS, path.Join("data", dir, name), []byte(content))
+		if err != nil {
+			f.t.Fatal(err)
+		}
+	}
+}
+
 func TestALostSegmentIsAFaultUntilItIsSalvaged(t *testing.T) {
 	for base, lost := range map[int64]string{0: "first offset 0, last offset 0",
-		1: "first offset 1, last offset 1", 3: "first offset 3, last offset"} {
+		1: "first offset 1, last offset 1", 2: "first offset 2, last offset 2"} {
 		for _, killed := range []bool{false, true} {
 			f := withSegments(t)
 			if killed {
@@ -196,20 +243,13 @@ func TestRetentionEndsTheReportOfALostSegment(t *testing.T) {
 }
 
 func TestAStartReportsAPartitionThatIsGone(t *testing.T) {
-	for removed, want := range map[string]string{
-		".log": "t-0: the segment 00000000000000000002.log is missing",
-		"":     "t-0: its log is missing, but reached offset 3",
-	} {
-		f := withSegments(t)
-		f.stop()
-		for name := range f.contentsOf("t-0") {
-			if strings.HasSuffix(name, removed) {
-				f.cfg.FS.Remove("data/t-0/" + name)
-			}
-		}
-		f.boot(f.disk)
-		f.wantWarning(want)
+	f := withSegments(t)
+	f.stop()
+	for name := range f.contentsOf("t-0") {
+		f.cfg.FS.Remove("data/t-0/" + name)
 	}
+	f.boot(f.disk)
+	f.wantWarning("t-0: its log is missing, but reached offset 3")
 }
 
 func TestAStartRefusesAnUnfinishedSalvage(t *testing.T) {

@@ -44,6 +44,9 @@ func (b *Broker) recoverPartition(m *meta.Partition) (*Partition, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := b.checkLostSegments(m, log); err != nil {
+		return nil, errors.Join(err, log.Close())
+	}
 	saved, err := replica.ReadEpochs(b.cfg.FS, b.cfg.dir(m))
 	damaged := errors.Is(err, kafkafmt.ErrDamaged)
 	if err != nil && !damaged {
@@ -62,18 +65,28 @@ func (b *Broker) recoverPartition(m *meta.Partition) (*Partition, error) {
 	p.replica.LeadAlone(log, epochs)
 	m.Epoch = p.Epochs().Latest()
 	b.warnOfLostTail(p)
-	b.warnOfLostSegments(p)
 	return p, nil
 }
 
-// warnOfLostSegments reports the segments that somebody else has removed. The broker serves the
-// rest, since refusing to start would bring nothing back.
-func (b *Broker) warnOfLostSegments(p *Partition) {
-	for _, base := range p.Log.LostSegments() {
-		b.warn("%s: the segment %s is missing, with any records in it; stop the broker, and restore "+
-			"the file from a backup or accept the loss with %s", p.Name(),
-			segment.FileName(base, segment.LogSuffix), repairhint.Salvage(b.cfg.dir(p.Partition)))
+// checkLostSegments warns of the segments that somebody else has removed, and the broker serves the
+// rest. It fails if the log's end is among them, because new records would take their offsets, and
+// a backup would then no longer fit.
+func (b *Broker) checkLostSegments(m *meta.Partition, log *partition.Partition) error {
+	lost := log.LostSegments()
+	if len(lost) == 0 {
+		return nil
 	}
+	remedy := "restore the file from a backup or accept the loss with " +
+		repairhint.Salvage(b.cfg.dir(m))
+	if last := slices.Max(lost); last >= log.LogEnd() {
+		return fmt.Errorf("the last segment %s is missing, and new records would reuse its offsets; %s",
+			segment.FileName(last, segment.LogSuffix), remedy)
+	}
+	for _, base := range lost {
+		b.warn("%s: the segment %s is missing, with any records in it; stop the broker, and %s",
+			m.Name(), segment.FileName(base, segment.LogSuffix), remedy)
+	}
+	return nil
 }
 
 // recoverLog opens a log. If it ends in damage, it repairs the log as klog recover does, which
