@@ -95,7 +95,7 @@ const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|
 	"^TestAPageSaysOfAFile|^TestMemoryDoesNotGrow|^TestOffsetForTimeFindsTheFirst|" +
 	"^TestADemoEndsAtItsLimit|^TestRequestThatNamesManyPartitions|^TestTheBrokerResumesByItself|" +
 	"^TestCutAtAnyByte|^TestVerifyAndAReader|^TestFirstRowOfTheTable|^TestATruncatedLogEquals|" +
-	"^TestRandomTransactions|^TestStateIsTrueOfEveryCrash"
+	"^TestRandomTransactions|^TestStateIsTrueOfEveryCrash|^TestTheEdgePlaysEveryScript"
 
 // onGoCode makes a command of args that is given all the Go code.
 func onGoCode(args ...string) command { return program(append(args, goCode...)...) }
