@@ -1,6 +1,7 @@
 package repairs
 
 import (
+	"crypto/rand"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -37,6 +38,7 @@ type operator struct {
 
 	reports   map[string][]item // of the repairs, by partition
 	recovered map[string]bool   // partitions
+	repairDir string            // the value of the manual's $repair
 }
 
 // row is a row of the table in step 3.
@@ -144,8 +146,8 @@ func (o *operator) repairLog(found []item) {
 
 // salvage accepts the outcomes of transactions that klog cannot keep. The prediction checks them.
 func (o *operator) salvage(about item) {
-	const command = "klog recover data/orders-0 --salvage repair-0/salvaged"
-	o.must("mkdir -m 700 repair-0", about)
+	const command = `klog recover data/orders-0 --salvage "$repair/salvaged"`
+	o.repairDir = "repair." + rand.Text() // as mktemp would name it
 	if !o.tryRepair(command, about) {
 		items := o.must(command+" --force", about)
 		if !slices.ContainsFunc(items, func(i item) bool { return i.Type == "transaction" }) {
@@ -153,8 +155,8 @@ func (o *operator) salvage(about item) {
 		}
 		o.save(items, about)
 	}
-	o.must("mv data/orders-0 repair-0/damaged", about)
-	o.must("mv repair-0/salvaged data/orders-0", about)
+	o.must(`mv data/orders-0 "$repair/damaged"`, about)
+	o.must(`mv "$repair/salvaged" data/orders-0`, about)
 }
 
 // tryRepair runs a command, and saves its report if it succeeds.
@@ -190,7 +192,7 @@ func (o *operator) try(command string, about item) (items []item, exit int) {
 	}
 	name := about.partition()
 	return o.run(strings.NewReplacer("orders-1", partitionName(0), "orders-0", name,
-		"repair-0", "repair-"+name,
+		"$repair", o.repairDir, `"`, "",
 		"FILE", about.File, "DIRECTORY", about.File).Replace(command))
 }
 

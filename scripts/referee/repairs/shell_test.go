@@ -103,8 +103,6 @@ func (s memoryShell) run(command string) (string, string, int) {
 	case "klog":
 		r := cli.Run(words[1:], cli.Env{Place: cli.InTree(s.fsys), Decoder: s.decoder})
 		return string(r.Stdout), r.Stderr, r.Exit
-	case "mkdir":
-		must(s.t, vfs.MkdirAllSync(s.fsys, target))
 	case "mv":
 		s.move(words[1], target)
 	case "cp":
