@@ -1,7 +1,7 @@
 // The programs are a module of their own, so that their SQLite driver stays out of the product.
 module kaenlog/site/content/programs
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/twmb/franz-go v1.22.4
