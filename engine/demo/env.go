@@ -38,6 +38,9 @@ func newEnv(o Options, story narrator) *env {
 // of 0 means Kafka's default.
 func (e *env) start(sub string, segmentBytes int64) *step.Cluster {
 	settings := meta.Defaults(meta.Scenario)
+	// The demos show what a restart forgets, and what an old epoch can do, without these safeguards.
+	settings.Snapshots = false
+	settings.Fencing = false
 	settings.SegmentBytes = cmp.Or(segmentBytes, settings.SegmentBytes)
 	c, follow := e.story.newCluster(sim.Config{NowMs: e.o.NowMs, FS: e.fs, Trace: e.rec,
 		TopicID: topicID, Settings: settings,

@@ -17,7 +17,7 @@ func TestCommands(t *testing.T) {
 		"acks=0 has a result on the broker's side": "send a; send b --acks 0; " +
 			"expect error=0 base-offset=1 verdict=APPEND",
 		"a refusal with acks=0, and the next request": idempotent +
-			"send a --acks 0 --seq 3; expect error=45 base-offset=-1; send b; expect log-end=1",
+			"send a; send b --acks 0 --seq 3; expect error=45 base-offset=-1; send c; expect log-end=2",
 		"a request to a broker that is down": "crash; send a; expect error=LOST verdict=NONE; " +
 			"fetch 0; expect error=LOST values=; restart; resend; expect log-end=1",
 		"a crash before the answer has no result": "send a --crash-after publish; " +
@@ -180,7 +180,8 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 }
 
 func TestTheTranscriptExplainsSurprises(t *testing.T) {
-	const forgotten = "producer p --idempotent; send a; roll; producer q; send b; restart; "
+	const forgotten = "config snapshots=off fencing=off; " +
+		"producer p --idempotent; send a; roll; producer q; send b; restart; "
 	for script, want := range map[string]string{
 		`send {"qty":2}`:                                  "note      double quotes are syntax",
 		"send k='khao soi'":                               "note      an apostrophe is a letter",

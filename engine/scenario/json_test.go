@@ -75,13 +75,14 @@ func TestStepsListWhatChanged(t *testing.T) {
 			"frame-sent frame-read judged assigned written published answered ack-lost",
 			"[{true false 1 1 [{" + first + " 69 0}] [{1000 [0..0] [0]}]}]"},
 		{"resend", "frame-sent frame-read judged answered", "[{true false 1 1 [] []}]"},
-		{"roll", "synced synced rolled",
+		{"roll", "synced synced rolled snapshot-written",
 			"[{true false 1 1 [{" + first + " 69 69} {" + second + " 0 0}] []}]"},
 		{"send b --drop request", "frame-sent request-lost", "[{true false 1 1 [] []}]"},
 		{"resend", "frame-sent frame-read judged assigned written published answered",
 			"[{true false 2 2 [{" + second + " 69 0}] [{1000 [0..0 1..1] [0 1]}]}]"},
 		{"crash --keep 30", "crashed", "[{false true 1 1 [{" + second + " 30 30}] []}]"},
-		{"restart", "synced synced opened window-rebuilt published batch-checked truncated synced",
+		{"restart", "synced synced opened snapshot-loaded window-rebuilt published " +
+			"batch-checked truncated synced",
 			"[{true true 1 1 [{" + second + " 0 0}] [{1000 [0..0] [0]}]}]"},
 	}
 	var script, texts []string

@@ -119,7 +119,6 @@ func TestCommandsExplainWhatTheyCannotDoWithTheOffsetsLog(t *testing.T) {
 		refuses(t, hosted+topic+settings, scenario.CodeSyntax, "can only set")
 	}
 	for script, want := range map[string]string{
-		kafka + topic + "flush.messages=1":                  "only if config sets",
 		tooFew + topic + "flush.messages=1":                 "factor to 3",
 		tooFew + "show offsets":                             "factor to 3",
 		hosted + "kill C; show offsets":                     "no broker is the coordinator",

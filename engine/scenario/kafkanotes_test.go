@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/testtier"
 )
 
 func TestKafkaNotesComeOnlyWhereKafkaWouldDiffer(t *testing.T) {
@@ -75,50 +74,6 @@ func TestARefusedElectionOfAnEligibleReplicaHasANote(t *testing.T) {
 			"send rice; wait 1m; crash A; elect "+broker, scenario.Options{JSON: true})
 		if got := strings.Count(string(s.JSON()), `"eligible-leader"`); got != want || s.Exit() != 1 {
 			t.Errorf("%s: %v, and exit status %d", broker, s.KafkaNotes(), s.Exit())
-		}
-	}
-}
-
-func TestNotesOnGroupsComeOnlyWhereKafkaWouldDiffer_CI(t *testing.T) {
-	testtier.Require(t, testtier.CI)
-	const (
-		outside = "outside-coordinator"
-		lasting = "offsets-never-expire"
-
-		three = "replicas=3 min.insync.replicas=2; "
-		ann   = "consumer ann --group cooks"
-		tea   = "; wait 4s; send tea; wait 1s; "
-		idle  = "replicas=1; " + ann + tea + "leave ann; "
-		rice  = "send rice; wait 1s; "
-	)
-	for _, c := range []struct{ script, want string }{
-		{three + "kill C; " + ann + "; wait 4s", outside},
-		{three + "kill C; wait 10s; " + ann + tea + "wait 9s", ""},
-		{three + "stop C; wait 2s; " + ann + tea + "wait 9s", ""},
-		{three + "kill C" + tea + "wait 9s", ""},
-		{three + ann + tea + "kill C; wait 20s; expect committed=1", ""},
-		{three + ann + tea + "kill C; wait 4s; expect committed=1", outside},
-		{three + ann + tea + "stop B; stop C; wait 9s", outside},
-		{three + ann + " --commit after; wait 4s; crash C" + tea + "wait 15s", outside},
-		{three + ann + " --commit after; wait 4s; crash B" + tea + "wait 15s", ""},
-		{"offsets.topic.replication.factor=3 " + three + "kill C; " + ann + "; wait 20s", ""},
-
-		{idle + "wait 8d; " + rice + ann + "; wait 4s", lasting},
-		{idle + "wait 8d; expect committed=1", lasting},
-		{idle + "wait 8d; " + ann + "; wait 4s", ""},
-		{idle + "wait 6d; " + rice + ann + "; wait 4s", ""},
-		{"offsets.retention.minutes=20000 " + idle + "wait 8d; " + rice + ann + "; wait 4s", ""},
-	} {
-		s := play("config mode=kafka "+c.script, scenario.Options{JSON: true})
-		got := ""
-		for _, n := range s.KafkaNotes() {
-			got += n.ID
-			if strings.Contains(s.Text(), n.Message) || !strings.Contains(string(s.JSON()), n.Message) {
-				t.Errorf("%s: %q should be only in the JSON", c.script, n.Message)
-			}
-		}
-		if got != c.want || s.Exit() != 0 {
-			t.Errorf("%s: got %q and %v, want %q", c.script, got, s.Errors(), c.want)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package compat
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +14,18 @@ import (
 
 // sampleStride is the distance between the scripts that the fast tier plays.
 const sampleStride = 25
+
+// outdatedExpectations lists the scripts whose expect lines describe a default of 1.1.0. They must
+// still run to their end.
+var outdatedExpectations = []string{
+	// Step mode had no snapshots.
+	"v2/scenarios/restart-narrows-window.txtar",
+	"v3/scenarios/restart-narrows-window.txtar",
+	"v4/scenarios/shop-restart-narrows-window.txtar",
+	// Kafka mode's coordinator was outside the brokers.
+	"v4/kafka-mode/engine-broker-flipped-epoch.txtar",
+	"v4/kafka-mode/engine-consumer-lost-heartbeats.txtar",
+}
 
 // recordedScripts returns the archives of a script and its exit status, in both modes.
 func recordedScripts(t *testing.T) []string {
@@ -47,9 +60,22 @@ func (k klog) requireExitStatus(t *testing.T, path, flags string) {
 	archive, err := txtar.ParseFile(path)
 	check(t, err)
 	script, want := archive.Files[0].Data, strings.TrimSpace(string(archive.Files[1].Data))
+	if slices.Contains(outdatedExpectations, recordName(path)) {
+		k.requireOnlyExpectationsToFail(t, script)
+		want = "1"
+	}
 	out, status := k.pipe(t, script, "", "play - "+flags)
 	if fmt.Sprint(status) != want {
 		t.Errorf("klog play %s %s: exit status %d, want %s. The output ends with:\n%s",
 			recordName(path), flags, status, want, out[max(0, len(out)-2000):])
+	}
+}
+
+// requireOnlyExpectationsToFail plays a script without its expect lines.
+func (k klog) requireOnlyExpectationsToFail(t *testing.T, script []byte) {
+	t.Helper()
+	commands := regexp.MustCompile(`(?m)^expect .*`).ReplaceAll(script, nil)
+	if out, status := k.pipe(t, commands, "", "play -"); status != 0 {
+		t.Errorf("without its expectations, the script exits with status %d:\n%s", status, out)
 	}
 }

@@ -1145,7 +1145,7 @@ export interface StoryTables {
   /** Evidence: a row of `kafka-consumer-groups --describe --state`. The id is the group's name. */
   groupStates: {
     group: string;
-    /** A broker's name. It is null for a coordinator outside the brokers. */
+    /** A broker's name. It is null in step mode, and if the tool cannot reach one. */
     coordinator: string | null;
     strategy: string | null;
     /** It is null if the tool cannot get the group's state either. */

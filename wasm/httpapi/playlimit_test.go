@@ -43,7 +43,7 @@ func TestTheEdgePlaysEveryScriptOfTheCourse_CI(t *testing.T) {
 
 func TestMaxOperationsLimitsBothModesAndTheGoal(t *testing.T) {
 	limited := httpapi.New("b1")
-	limited.MaxOperations = 5000
+	limited.MaxOperations = 10_000
 	const kafkaMode = "config mode=kafka replicas=3\nsend tea\n"
 	restarts := strings.Repeat("restart\n", 100)
 	for _, c := range []struct {
@@ -51,10 +51,10 @@ func TestMaxOperationsLimitsBothModesAndTheGoal(t *testing.T) {
 		status        int
 		want          string
 	}{
-		{"", "send tea\n" + restarts, 413, "exceed the limit of 5000:"},
+		{"", "send tea\n" + restarts, 413, "exceed the limit of 10000:"},
 		{"", kafkaMode + "wait 10m", 413, "limit of work"},
 		{"?story", kafkaMode + "wait 10m", 413, "limit of work"},
-		{"?goal=restart", "send tea\n" + restarts, 413, "exceed the limit of 2500:"},
+		{"?goal=restart", "send tea\n" + restarts, 413, "exceed the limit of 5000:"},
 		{"?goal=wait+10m", kafkaMode, 200, `"holds":false,"unmet":{"code":"limit"`},
 		{"?goal=" + url.QueryEscape(restarts), "send tea", 200, `"unmet":{"code":"limit"`},
 	} {

@@ -12,19 +12,20 @@ import (
 const (
 	offsetsTopic       = "__consumer_offsets"
 	offsetsReplication = "offsets.topic.replication.factor"
-
-	// outsideCoordinator stands in for a coordinator outside the cluster, so it must keep running.
-	outsideCoordinator = brokerCount - 1
 )
 
 var errNoCoordinator = errors.New("no coordinator")
 
-// hostsGroups reports whether the script's groups live on its own brokers.
-func (p *plan) hostsGroups() bool { return p.offsetsReplicas > 0 }
+// usesGroups reports whether a step needs the groups' log. Until then, Kafka does not create it.
+func usesGroups(s step) bool {
+	asksForCoordinator := slices.ContainsFunc(s.expectations(),
+		func(e expectation) bool { return e.name == "coordinator" })
+	return s.name == "consumer" || s.name == "reset" || asksForCoordinator
+}
 
-// createOffsetsTopic creates the groups' log, unless the script has too few brokers for it.
+// createOffsetsTopic creates the groups' log, if the script needs it and has enough brokers for it.
 func (p *player) createOffsetsTopic() {
-	if p.plan.offsetsReplicas > p.plan.replicas {
+	if p.plan.offsetsReplicas == 0 || p.plan.offsetsReplicas > p.plan.replicas {
 		return
 	}
 	// Source: GroupCoordinatorService.groupMetadataTopicConfigs, 4.1.0.
@@ -35,18 +36,15 @@ func (p *player) createOffsetsTopic() {
 	}
 	// Unless it is set, a restarted broker reports the minimum of an earlier script's deleted topic.
 	settings["min.insync.replicas"] = "1"
-	replicas := []int32{outsideCoordinator}
-	if p.plan.hostsGroups() {
-		maps.Copy(settings, p.plan.topic)
-		replicas = p.plan.replicasFrom(p.plan.replicas - 1)[:p.plan.offsetsReplicas]
-	}
+	maps.Copy(settings, p.plan.topic)
+	replicas := p.plan.replicasFrom(p.plan.replicas - 1)[:p.plan.offsetsReplicas]
 	must(p.t, p.kafka.CreateTopic(offsetsTopic, [][]int32{replicas}, settings))
 	p.offsets = &partition{topic: offsetsTopic, flushes: settings["flush.messages"] == "1"}
 }
 
-// storedPartitions returns the script's partitions, and the groups' log if its brokers host it.
+// storedPartitions returns the script's partitions, and the groups' log if there is one.
 func (p *player) storedPartitions() []*partition {
-	if p.offsets == nil || !p.plan.hostsGroups() {
+	if p.offsets == nil {
 		return p.partitions
 	}
 	return append(slices.Clone(p.partitions), p.offsets)

@@ -78,7 +78,7 @@ type plan struct {
 	kafkaMode, disturbs  bool // the latter: a broker or the controller
 	clearsELR            bool // it changes min.insync.replicas after a fault
 	cutsPower            bool
-	offsetsReplicas      int32 // 0 if the coordinator is outside the cluster
+	offsetsReplicas      int32 // 0 if the script has no use for the groups' log
 	topics               []string
 	onlyAsks             bool // its expect lines are there to read values, and need not hold
 	inRealTime           bool // its clock keeps running while the player works
@@ -103,7 +103,10 @@ func newPlan(steps []step) (*plan, error) {
 	if !p.kafkaMode {
 		return nil, errors.New("the cluster cannot play a script without mode=kafka")
 	}
-	if !p.disturbs && !p.hostsGroups() { // so no timer of a broker expires
+	if p.offsetsReplicas == 0 && slices.ContainsFunc(steps, usesGroups) {
+		p.offsetsReplicas = p.replicas
+	}
+	if !p.disturbs && p.offsetsReplicas == 0 { // so no timer of a broker expires
 		maps.Copy(p.cluster.Settings, step{args: strings.Fields(shortTimers)}.settings())
 	}
 	return p, errors.Join(errs...)
@@ -128,9 +131,6 @@ func (p *plan) add(s step) string {
 	for _, e := range s.expectations() {
 		if answers[strings.TrimSuffix(e.name, "-count")] == nil {
 			return "the expectation " + e.name
-		}
-		if e.name == "coordinator" && !p.hostsGroups() {
-			return "the expectation coordinator without " + offsetsReplication
 		}
 	}
 	switch s.name {
@@ -223,33 +223,23 @@ func (p *plan) addFault(s step) string {
 	}
 	p.disturbs = true
 	p.cutsPower = p.cutsPower || s.name == "crash"
-	id, isNode := nodeIDs[s.subject()]
-	if !isNode && s.subject() != "" {
+	if _, isNode := nodeIDs[s.subject()]; !isNode && s.subject() != "" {
 		return s.Command
-	}
-	if p.hostsGroups() {
-		return ""
-	}
-	mayBeCoordinator := id == outsideCoordinator || !isNode && p.replicas > outsideCoordinator
-	if mayBeCoordinator && (s.name != "isolate" || s.has("--controller")) &&
-		slices.ContainsFunc(p.steps, func(s step) bool { return s.name == "consumer" }) {
-		return s.Command + " with consumers, whose coordinator is C: set " + offsetsReplication
 	}
 	return ""
 }
 
 func TestWhatKafkaCannotPlayIsRefused(t *testing.T) {
 	for lines, want := range map[string]string{
-		"roll":                                   "line 2: the cluster cannot play roll",
-		"crash A --keep 5":                       "crash --keep",
-		"config network.latency.ms=50":           "the setting network.latency.ms=50",
-		"config replicas=4":                      "the setting replicas=4",
-		"topic t retention.ms=5s":                "the setting retention.ms",
-		"config replicas=2\nkill A\ntopic t":     "new partitions after",
-		"expect segments=1":                      "the expectation segments",
-		"fault Fetch,error=CORRUPT_MESSAGE":      "error= for Fetch",
-		"wait 4m\nwait 1m":                       "line 3: the cluster cannot play five minutes",
-		"config replicas=3\nkill C\nconsumer me": "kill C with consumers",
+		"roll":                               "line 2: the cluster cannot play roll",
+		"crash A --keep 5":                   "crash --keep",
+		"config network.latency.ms=50":       "the setting network.latency.ms=50",
+		"config replicas=4":                  "the setting replicas=4",
+		"topic t retention.ms=5s":            "the setting retention.ms",
+		"config replicas=2\nkill A\ntopic t": "new partitions after",
+		"expect segments=1":                  "the expectation segments",
+		"fault Fetch,error=CORRUPT_MESSAGE":  "error= for Fetch",
+		"wait 4m\nwait 1m":                   "line 3: the cluster cannot play five minutes",
 	} {
 		steps, _, err := parse("config mode=kafka\n" + lines)
 		must(t, err)

@@ -57,9 +57,9 @@ test("a retry is a duplicate until the producer is idempotent @smoke", async ({ 
 test("the presets show what snapshots and fencing buy", async ({ page, site }) => {
   const snapshots = await embed({ page, site }, "snapshot-restart", 'loading="eager"');
   await snapshots.press("restart", "retry-any");
-  await expect.poll(transcriptOf(snapshots)).toContain("OUT_OF_ORDER_SEQUENCE_NUMBER");
-  await snapshots.toggle("snapshots").check();
   await expect.poll(transcriptOf(snapshots)).toContain("DUPLICATE");
+  await snapshots.toggle("snapshots").uncheck();
+  await expect.poll(transcriptOf(snapshots)).toContain("OUT_OF_ORDER_SEQUENCE_NUMBER");
 
   await snapshots.element.evaluate((element) => element.setAttribute("preset", "late-request"));
   const fencing = snapshots;
@@ -67,8 +67,9 @@ test("the presets show what snapshots and fencing buy", async ({ page, site }) =
   await fencing.field("combobox", "batch").selectOption("2");
   await fencing.press("retry-any");
   await expect(fencing.script).toHaveValue(/send soup --epoch 1\nresend 2\n$/);
-  await fencing.toggle("fencing").check();
   await expect.poll(transcriptOf(fencing)).toContain("INVALID_PRODUCER_EPOCH");
+  await fencing.toggle("fencing").uncheck();
+  await expect.poll(transcriptOf(fencing)).not.toContain("INVALID_PRODUCER_EPOCH");
 });
 
 test("an acknowledged record is lost, by keyboard alone", async ({ page, site }) => {

@@ -6,6 +6,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 
+import { formerScript } from "../../ui/saved/migrations.js";
 import { newItems, record, recorded } from "../support/releases.js";
 
 /** These goals were too weak. site/docs/compatibility.md says that their work starts afresh. */
@@ -20,6 +21,8 @@ test("the work on a released preset is still saved under the same key", () => {
     const { setup, script, goal, controls, views } = now[name];
     return { script: setup ? [...setup, ...script ?? []] : script, goal, controls, views };
   };
+  const isKept = (field, value, released) => isDeepStrictEqual(value, released) ||
+    field === "script" && formerScript(`${value.join("\n")}\n`) === `${released.join("\n")}\n`;
   const rowOf = ([name, preset]) => `  "${name}": ${JSON.stringify(preset)}`;
   const allRows = Object.keys(now).map((name) => rowOf([name, bundled(name)]));
   const rows = newItems("presets.json", allRows,
@@ -27,7 +30,7 @@ test("the work on a released preset is still saved under the same key", () => {
   if (rows.length > 0) record("presets.json", `{\n${rows.join(",\n")}\n}\n`);
   const changed = recorded("presets.json").flatMap(({ release, text }) =>
     Object.entries(JSON.parse(text)).flatMap(([name, preset]) => Object.entries(bundled(name))
-      .filter(([field, value]) => !isDeepStrictEqual(value, preset[field]))
+      .filter(([field, value]) => !isKept(field, value, preset[field]))
       .map(([field]) => `${release}: ${field} of ${name}`)));
   assert.deepEqual(changed.sort(), STARTS_AFRESH,
     "work saved under the old key needs a migration, which a test must show");

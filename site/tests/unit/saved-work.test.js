@@ -1,6 +1,7 @@
 // An element's saved work, across tabs, failed saves and an author's edits.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { checksum } from "../../ui/checksum.js";
@@ -141,3 +142,22 @@ for (const id of ["id", ""]) {
     assert.deepEqual(seenWith(goal.replace("2", "3")), [null, 0, []]);
   });
 }
+
+test("the work on a lesson stays when that lesson turns snapshots off", () => {
+  const exercise = "producer till --idempotent\nsend tea --drop ack\n";
+  const story = readFileSync(
+    new URL("../../content/scenarios/shop-restart-narrows-window.klog", import.meta.url), "utf8");
+  const formerStory = story.replace("config snapshots=off\n", "")
+    .replace("change snapshots=off to on", "try config snapshots=on as the first line");
+  const lessons = [[exercise, `config snapshots=off\n${exercise}`], [formerStory, story]];
+  for (const [before, now] of lessons) {
+    for (const address of [{}, { id: "" }, { isCourse: true }]) {
+      const storage = fakeStorage();
+      const former = workIn(storage, { script: before }, address);
+      former.script.save(`${before}roll\n`);
+      former.keepGuess("first", 2);
+      const work = workIn(storage, { script: now }, address);
+      assert.deepEqual([work.script.text, work.guess("first")], [`${before}roll\n`, 2]);
+    }
+  }
+});

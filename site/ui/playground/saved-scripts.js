@@ -3,6 +3,7 @@
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { OtherScripts } from "../other-scripts.js";
+import { SNAPSHOTS_OFF } from "../saved/migrations.js";
 import { withSetup } from "../session/draft.js";
 
 /** @import { ScriptSession } from "../session/session.js" */
@@ -50,8 +51,9 @@ export class SavedScripts {
   #withCurrentSetup(script) {
     const { context, source: { setup } } = this.#parts;
     const { formerSetup } = context.host.dataset;
-    const hasFormer = formerSetup && script.startsWith(formerSetup) && !script.startsWith(setup);
-    return hasFormer ? setup + script.slice(formerSetup.length) : withSetup(setup, script);
+    if (!formerSetup || script.startsWith(setup)) return withSetup(setup, script);
+    const former = [script, SNAPSHOTS_OFF + script].find((text) => text.startsWith(formerSetup));
+    return former ? setup + former.slice(formerSetup.length) : withSetup(setup, script);
   }
 
   /** @param {ScriptSession} session */

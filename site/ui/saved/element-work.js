@@ -2,12 +2,14 @@
 
 import { checksum } from "../checksum.js";
 import {
-  attemptKey, elementKey, guessKey, heldKey, helpKey, lastModeKey, modeKey, placeKey, stampKey,
+  attemptKey, elementKey, guessKey, heldKey, helpKey, lastModeKey, modeKey, placeKey,
 } from "./keys.js";
+import { formerScript, moveWork } from "./migrations.js";
 import { addHelp, fixFields, parseAttempt, parseHelp } from "./records.js";
 import { SavedScript } from "./script.js";
 import { browserStore } from "./storage.js";
 
+/** @import { Identity } from "./migrations.js" */
 /** @import { AttemptRecord, HelpRecord } from "./records.js" */
 /** @import { Store } from "./storage.js" */
 
@@ -27,7 +29,6 @@ import { browserStore } from "./storage.js";
  * @property {string} [place] of an element without an id, whose key changes with its lesson
  * @property {boolean} isCourse
  */
-/** @typedef {{ key: string, version: string }} Identity */
 
 /**
  * @param {Element} host
@@ -58,23 +59,6 @@ function identityOf({ path, id, isCourse }, { script, goal, controls, views }) {
  */
 const withoutComments = (goal) => goal.replace(/(^|[ \t]+)#.*/gm, "");
 
-/**
- * Up to format version 5, an identity included the goal's comments. This moves such work.
- * @type {(store: Store, from: Identity, to: Identity) => void}
- */
-function migrate(store, from, to) {
-  /** @type {Map<string, string | null>} */
-  const entries = new Map();
-  for (const key of [from.key, ...store.keys(`${from.key} `)]) {
-    const target = to.key + key.slice(from.key.length).replace(from.version, to.version);
-    const text = store.read(key);
-    if (text === null || target !== key && store.read(target) !== null) continue;
-    const moved = key === stampKey(from.key) ? text.replace(from.version, to.version) : text;
-    entries.set(key, null).set(target, moved);
-  }
-  store.keepAll(entries);
-}
-
 export class ElementWork {
   #store;
   #key;
@@ -86,9 +70,10 @@ export class ElementWork {
    */
   constructor(address, lesson, store = browserStore) {
     const identity = identityOf(address, { ...lesson, goal: withoutComments(lesson.goal) });
-    const former = identityOf(address, lesson);
-    if (former.key !== identity.key || former.version !== identity.version) {
-      migrate(store, former, identity);
+    // Up to format version 5, an identity included the goal's comments.
+    for (const goal of [withoutComments(lesson.goal), lesson.goal]) {
+      const former = { ...lesson, script: formerScript(lesson.script), goal };
+      moveWork(store, identityOf(address, former), identity);
     }
     const { path, route, place } = address;
     this.#store = store;

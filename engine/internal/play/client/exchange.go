@@ -65,9 +65,6 @@ type Exchange struct {
 
 func (c *Consumer) newExchange(api string) *Exchange { return &Exchange{API: api, consumer: c} }
 
-// MayWaitInGroup reports whether the response can depend on the group's other members.
-func (x *Exchange) MayWaitInGroup() bool { return x.API == JoinGroupAPI || x.API == SyncGroupAPI }
-
 // Deliver passes the request to a coordinator. When that responds, onResponse is called with the
 // outcome that the consumer will see.
 func (x *Exchange) Deliver(at *sim.Coordinator, d Delivery, onResponse func(outcome kerr.Code)) {

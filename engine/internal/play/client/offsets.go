@@ -157,14 +157,29 @@ func (c *Consumer) skipIfUnchanged(at *sim.Coordinator, req *group.Commit) bool 
 	if !at.Groups().IsReplicated() || !at.Holds(c.Group, req.Offsets) {
 		return false
 	}
-	if !c.IsMember { // nothing but its commits keeps such a consumer's offsets from expiring
-		return c.cluster.Metadata().Settings.Groups.OffsetsRetentionMs == 0
+	if !c.IsMember {
+		return c.hasRecentCommit(at, req.Offsets)
 	}
 	if c.Settings.UsesConsumerProtocol { // a commit does not renew its session
 		return at.Groups().CheckOffsetFetch(c.Group, &req.MemberID, req.Generation) == nil
 	}
 	code := kerr.CodeOf(at.Groups().Heartbeat(req.Identity, req.Generation))
 	return code == kerr.None || code == kerr.RebalanceInProgress
+}
+
+// renewalsPerRetention makes an idle consumer renew its offsets about every 10 minutes by default,
+// which is also how often Kafka looks for expired offsets.
+const renewalsPerRetention = 1000
+
+// hasRecentCommit reports whether some offsets were stored too recently to need renewing. Outside a
+// group, nothing but its commits keeps a consumer's offsets from expiring.
+func (c *Consumer) hasRecentCommit(at *sim.Coordinator, offsets []group.Offset) bool {
+	retentionMs := c.cluster.Metadata().Settings.Groups.OffsetsRetentionMs
+	if retentionMs == 0 || len(offsets) == 0 {
+		return true
+	}
+	stored, err := at.Groups().Committed(c.Group, []group.Partition{offsets[0].Partition})
+	return err == nil && c.cluster.NowMs()-stored[0].TimeMs < retentionMs/renewalsPerRetention
 }
 
 // CheckCommit reports whether the member sends a commit at all. If it does not, it returns the

@@ -93,8 +93,6 @@ func (s Setting) Value(e InEffect) string {
 	case slices.Contains(syntax.ClassicOnlySettings(), s.Name) &&
 		e.Consumer.Settings.UsesConsumerProtocol:
 		return ""
-	case s.Name == offsetsReplicas && e.Cluster.OffsetsReplicas == 0:
-		return ""
 	}
 	return s.value(e)
 }
@@ -142,17 +140,19 @@ func setConfig(lines []syntax.Line, name, value string) string {
 	return join(lines)
 }
 
-// setReplicas sets the number of brokers. If the groups' log has the usual number of replicas, that
-// number follows, because with too few brokers no group would find a coordinator.
+// setReplicas sets the number of brokers. If the script gives the groups' log the usual number of
+// replicas, that number follows, because with too few brokers no group would find a coordinator.
 func setReplicas(lines []syntax.Line, value string) string {
 	const kafkaDefault = 3
 	before := Settings(lines)
 	script := setConfig(lines, "replicas", value)
-	if before.OffsetsReplicas != min(before.Replicas, kafkaDefault) {
+	lines = syntax.Lines(script)
+	after := Settings(lines)
+	usual := min(after.Replicas, kafkaDefault)
+	if before.OffsetsReplicas != min(before.Replicas, kafkaDefault) || after.OffsetsReplicas == usual {
 		return script
 	}
-	lines = syntax.Lines(script)
-	return setConfig(lines, offsetsReplicas, itoa(min(Settings(lines).Replicas, kafkaDefault)))
+	return setConfig(lines, offsetsReplicas, itoa(usual))
 }
 
 // setOnConsumers writes the setting on the line of every consumer that can have it.

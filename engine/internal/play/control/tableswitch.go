@@ -38,7 +38,7 @@ var switches = []control{
 		commands: "config",
 		setting: &setting{
 			name:  "snapshots",
-			value: "on",
+			value: "off",
 			isOn:  func(s meta.Settings) bool { return s.Snapshots },
 		},
 	},
@@ -47,7 +47,7 @@ var switches = []control{
 		commands: "config",
 		setting: &setting{
 			name:  "fencing",
-			value: "on",
+			value: "off",
 			isOn:  func(s meta.Settings) bool { return s.Fencing },
 		},
 	},

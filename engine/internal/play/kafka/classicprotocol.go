@@ -24,10 +24,8 @@ func (l *classicProtocol) stepInPoll() (progressed, mayRead bool) {
 // mayUpdatePositions is false without a coordinator, and during a rebalance.
 //
 // Source: ClassicKafkaConsumer.updateAssignmentMetadataIfNeeded, 4.1.0.
-//
-// Differs from Kafka: it is always true with a coordinator outside the brokers, as released.
 func (l *classicProtocol) mayUpdatePositions() bool {
-	return !l.cluster.HostsGroups() || !l.link.isLost() && l.Member.JoinReason == ""
+	return !l.link.isLost() && l.Member.JoinReason == ""
 }
 
 func (l *classicProtocol) commit(commit client.Commit, done func(kerr.Code)) (sent bool) {

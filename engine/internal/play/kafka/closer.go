@@ -11,10 +11,9 @@ import (
 // closeTimeoutMs is the longest that the Java consumer's close() takes by default.
 const closeTimeoutMs = 30_000
 
-// closer delivers the last commit and the LeaveGroup of a consumer whose group lives on the
-// brokers. In a healthy cluster that takes no time, so that a script's next command finds the
-// consumer gone. Otherwise it keeps trying after the consumer has ended, for as long as close()
-// would.
+// closer delivers a consumer's last commit and its LeaveGroup. In a healthy cluster that takes no
+// time, so that a script's next command finds the consumer gone. Otherwise it keeps trying after
+// the consumer has ended, for as long as close() would.
 //
 // Source: ConsumerCoordinator.close and AbstractCoordinator.close, 4.1.0.
 //

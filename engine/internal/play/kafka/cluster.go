@@ -9,7 +9,7 @@
 //	producer       sender.go, accumulator.go, partitioner.go, producerbatch.go, retry.go,
 //	               idempotence.go; load.go has an application that sends
 //	consumer       loop.go, membership.go, commit.go, positions.go, fetcher.go, poison.go
-//	coordinator    link.go, directlink.go, brokerlink.go, closer.go; reset.go has an operator's tool
+//	coordinator    link.go, groupcalls.go, closer.go; reset.go has an operator's tool
 //
 // Unless a comment says otherwise, an error is a failure of the simulation. What a broker answers
 // is a result, not an error.
@@ -56,9 +56,6 @@ type Cluster struct {
 	clients *client.Pool
 	senders map[string]*Sender // the latest run of each name
 	loads   *Loads
-	loops   []*Loop // that are running, oldest first
-
-	coordinatorTimer *sim.Timer // see runCoordinator; nil before startOwnCoordinator
 }
 
 // New returns a cluster whose controller is up, and whose brokers are down.

@@ -87,7 +87,7 @@ func (l *Loop) attemptCommit(timeoutMs int64) (sent bool) {
 }
 
 // endAttempt returns the outcome of that attempt, or false while the consumer has to wait for it.
-// It blocks the application for any delay and back-off, and clears awaited unless a retry follows.
+// It blocks the application for any back-off, and clears awaited unless a retry follows.
 func (l *Loop) endAttempt(isRetriable func(kerr.Code) bool) (outcome kerr.Code, hasEnded bool) {
 	commit := l.awaited
 	outcome = commit.outcome

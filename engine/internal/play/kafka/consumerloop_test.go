@@ -59,7 +59,7 @@ func TestAConsumersExceptions(t *testing.T) {
 
 func TestIdleConsumersLeaveNoEvents(t *testing.T) {
 	all := loopEvents(t, "config replicas=3 partitions=3; consumer c --group g; consumer d;"+
-		"send a; wait 11m; expect processed=a", run.Options{Unwatched: true})
+		"send a; wait 10m; expect processed=a", run.Options{Unwatched: true})
 	last := all[len(all)-1]
 	if last.TimeMs > sim.StartMs+60_000 {
 		t.Errorf("after %d ms: %#v", last.TimeMs-sim.StartMs, last.What)

@@ -29,7 +29,7 @@ const noHarm = "expect --group g group-state=Stable repeated=0 skipped=;"
 
 func TestConsumerProtocolJoins(t *testing.T) {
 	const byRange = "group.remote.assignor=range"
-	playWithEitherCoordinator(t, map[string]string{
+	playOnThreeBrokers(t, map[string]string{
 		"the first member does not wait": "send a;" + joins("ann") +
 			"wait 1s; expect processed=a generation=1",
 		// 5 to 7 s
@@ -49,7 +49,7 @@ func TestConsumerProtocolJoins(t *testing.T) {
 }
 
 func TestConsumerProtocolLeaves(t *testing.T) {
-	playWithEitherCoordinator(t, map[string]string{
+	playOnThreeBrokers(t, map[string]string{
 		// 1 to 8 s
 		"a close": pair() + "leave bob; expect group-state=Assigning members=ann; wait 6s;" +
 			"expect --from ann assigned-count=6;" + noHarm,
@@ -92,7 +92,7 @@ func TestConsumerProtocolWithABusyMember_CI(t *testing.T) {
 			joins("ann", style, "--rate 0.1/s max.poll.interval.ms=5s") +
 			"wait 8s; expect members=; wait 20s; expect processed=a committed=1"
 	}
-	playWithEitherCoordinator(t, scripts)
+	playOnThreeBrokers(t, scripts)
 }
 
 func TestConsumerProtocolOutlivesItsCoordinator(t *testing.T) {
@@ -115,7 +115,7 @@ func TestConsumerProtocolOutlivesItsCoordinator(t *testing.T) {
 
 func TestConsumerProtocolFaults(t *testing.T) {
 	const rule = "fault ConsumerGroupHeartbeat,"
-	playWithEitherCoordinator(t, map[string]string{
+	playOnThreeBrokers(t, map[string]string{
 		"lost responses": pair() + rule + "drop-response,every=2;" + joins("cat") +
 			"wait 20s; expect assigned=2,5;" + noHarm,
 		"a repeated join is fenced until the session expires": pair() +
@@ -196,16 +196,6 @@ func TestConsumerProtocolLeavesNoEventsWhileIdle(t *testing.T) {
 		last := all[len(all)-1]
 		if last.TimeMs > sim.StartMs+60_000 {
 			t.Errorf("%s after %d ms: %#v", setup, last.TimeMs-sim.StartMs, last.What)
-		}
-	}
-}
-
-func TestConsumerProtocolNotesAJoinThatKafkaWouldHoldUp(t *testing.T) {
-	for fault, want := range map[string]int{"": 0, "crash C;": 1} {
-		s := run.New(run.Options{})
-		s.RunScript([]byte(inKafkaMode("replicas=3;" + fault + joins("ann") + "wait 1s")))
-		if len(s.KafkaNotes) != want {
-			t.Errorf("after %q: got %v, want %d notes", fault, s.KafkaNotes, want)
 		}
 	}
 }

@@ -3,11 +3,13 @@ package kafka
 import (
 	"cmp"
 
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/kerr"
 )
 
-// This file has a consumer's requests about a group that lives on the brokers.
+// This file has a consumer's requests about its group, and what it does about their outcomes.
 
 // findCoordinatorCall is a FindCoordinator request and, once it is answered, its response.
 type findCoordinatorCall struct {
@@ -80,4 +82,33 @@ func (c *groupCall) outcome() kerr.Code {
 		return client.NetworkException
 	}
 	return c.code
+}
+
+// deliveryUnder returns what some fault rules do to a request to the coordinator, besides delays.
+func (l *Loop) deliveryUnder(hits fault.Hits) client.Delivery {
+	d := client.Delivery{Refusal: hits.Code(l.Topic), HasFault: len(hits) > 0}
+	switch {
+	case hits.Has(fault.DropRequest):
+		d.Request = event.Dropped
+		d.Refusal = client.NetworkException
+	case hits.Has(fault.DropResponse):
+		d.Response = event.Dropped
+	}
+	return d
+}
+
+// isRetriable reports whether the consumer repeats a request that it has sent by itself.
+func (l *Loop) isRetriable(outcome kerr.Code) bool {
+	return fault.Retriable(outcome) || l.membership.isStale(outcome)
+}
+
+// backOffAfter holds up the consumer's next requests to the coordinator, if an outcome needs that.
+func (l *Loop) backOffAfter(outcome kerr.Code, hadFault bool) {
+	readyMs := l.cluster.NowMs()
+	// A member fixes an error about its membership by joining again at once. Any other error would
+	// repeat itself, so the consumer backs off.
+	if outcome != kerr.None && (hadFault || !l.IsMember || l.isRetriable(outcome)) {
+		readyMs += consumerBackoffMs
+	}
+	l.coordinatorReadyMs = max(l.coordinatorReadyMs, readyMs)
 }

@@ -9,14 +9,12 @@ import (
 	"kaenlog/engine/internal/play/run"
 )
 
-// playWithEitherCoordinator plays scripts with the coordinator outside the brokers, and on them.
-func playWithEitherCoordinator(t *testing.T, scripts map[string]string) {
-	both := map[string]string{}
+// playOnThreeBrokers plays scripts in a cluster whose broker C coordinates.
+func playOnThreeBrokers(t *testing.T, scripts map[string]string) {
 	for name, script := range scripts {
-		both[name+", outside"] = "config replicas=3;" + script
-		both[name+", hosted"] = threeCopies + script
+		scripts[name] = threeCopies + script
 	}
-	playAll(t, both)
+	playAll(t, scripts)
 }
 
 // On Kafka 4.1.0, bob gets a partition after 59 s, or after 40 s with commitSync.
@@ -27,7 +25,7 @@ func TestEachRoundTripOfACooperativeRebalanceCostsAPoll(t *testing.T) {
 			"load 200/s; wait 1s; load 0; consumer ann" + options + "wait 15s; consumer bob" + options
 	}
 	const handOver = "expect assigned-count=0; wait 4s; expect assigned-count=1"
-	playWithEitherCoordinator(t, map[string]string{
+	playOnThreeBrokers(t, map[string]string{
 		"auto-commit": backlog("") + "wait 57s;" + handOver,
 		"commitSync":  backlog(" --commit after") + "wait 37s;" + handOver,
 		"eager":       backlog(" partition.assignment.strategy=range") + "wait 6s;" + handOver,
@@ -36,7 +34,7 @@ func TestEachRoundTripOfACooperativeRebalanceCostsAPoll(t *testing.T) {
 
 func TestAssignorLists(t *testing.T) {
 	const first = "config partitions=4; consumer ann --group g; wait 5s;"
-	playWithEitherCoordinator(t, map[string]string{
+	playOnThreeBrokers(t, map[string]string{
 		"the default uses range": first + "consumer bob --group g; wait 5s; expect assigned=2,3",
 		"the default admits a cooperative member": first +
 			"consumer bob --group g partition.assignment.strategy=cooperative-sticky; wait 10s;" +
@@ -54,14 +52,14 @@ func TestTheLargestGroupHasRoomForAllAssignors(t *testing.T) {
 		script += fmt.Sprintf("; consumer c%031d --group g --instance i%031d --topic %s; wait 10ms",
 			run%12, run, topic)
 	}
-	playWithEitherCoordinator(t, map[string]string{
+	playOnThreeBrokers(t, map[string]string{
 		"36 members": script + "; expect members-count=36; wait 2m; expect group-state=Stable",
 	})
 }
 
 func TestOffsetsExpire(t *testing.T) {
 	const setup = "config offsets.retention.minutes=1;"
-	playWithEitherCoordinator(t, map[string]string{
+	playOnThreeBrokers(t, map[string]string{
 		"once the group has been empty for long enough": setup + autoCommitting +
 			"wait 70s; leave ann; wait 59s; expect committed=1; wait 2s; expect committed=-1;" +
 			"consumer ann --group g; wait 5s; expect processed=a,a",
@@ -73,7 +71,7 @@ func TestOffsetsExpire(t *testing.T) {
 func TestResettingOffsets(t *testing.T) {
 	const read = "send a b c; consumer ann --group g; wait 10s;"
 	const again = "consumer ann --group g; wait 5s;"
-	playWithEitherCoordinator(t, map[string]string{
+	playOnThreeBrokers(t, map[string]string{
 		"is refused with members": read + "reset g earliest; expect error=NON_EMPTY_GROUP committed=3",
 		"is refused until a dead member expires": read +
 			"kill ann; reset g 0; expect committed=3; wait 46s; reset g 0; expect committed=0",
@@ -104,7 +102,7 @@ func TestARecordThatFails(t *testing.T) {
 	const setup = "config partitions=2; topic orders-dlt partitions=1; send a bad b --partition 0;" +
 		"consumer ann --group g --fail-on bad"
 	const later = "; wait 10s; send c --partition 1; wait 10s;"
-	playWithEitherCoordinator(t, map[string]string{
+	playOnThreeBrokers(t, map[string]string{
 		"holds up only its partition": setup + later + "expect processed=a,c skipped= lag=2",
 		"is not committed by commitSync": setup + " --commit after --rate 5/s" + later +
 			"expect processed=a,c lag=2; consumer ann --group g; wait 50s; expect processed=a,c,bad,b",

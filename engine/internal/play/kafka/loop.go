@@ -33,7 +33,7 @@ type Loop struct {
 	network  *network
 	metadata *metadataCache // the network's
 	fetcher  *fetcher
-	link     coordinatorLink
+	link     *coordinatorLink
 	timer    *sim.Timer
 	wakeup   wakeup
 	hasEnded bool
@@ -58,7 +58,7 @@ type Loop struct {
 
 	// Its requests to the coordinator: see membership.go and commit.go.
 	membership         membership
-	coordinatorReadyMs int64          // until then, a delayed response or a back-off holds them up
+	coordinatorReadyMs int64          // until then, a back-off holds them up
 	needsCommit        bool           // the application has yet to commit the records of its last poll
 	awaited            *awaitedCommit // or nil
 	isBlockedInCommit  bool           // as last reported
@@ -66,7 +66,7 @@ type Loop struct {
 }
 
 // NewLoop starts a consumer as the event describes it. It first polls during the next wait.
-func (c *Cluster) NewLoop(e event.ConsumerStarted) (*Loop, error) {
+func (c *Cluster) NewLoop(e event.ConsumerStarted) *Loop {
 	l := &Loop{cluster: c, wakeup: wakeup{cluster: c}, cursors: map[*meta.Partition]*cursor{}}
 	l.Consumer = c.clients.StartConsumer(e, clientMode{l})
 	l.membership = newMembership(l)
@@ -79,18 +79,22 @@ func (c *Cluster) NewLoop(e event.ConsumerStarted) (*Loop, error) {
 		retryBackoffMs:   consumerBackoffMs,
 	}, l.runTurn)
 	l.metadata = l.network.metadata
-	if c.HostsGroups() {
-		l.link = newBrokerLink(l)
-	} else {
-		l.link = directLink{l}
-		if err := c.startOwnCoordinator(); err != nil {
-			return nil, err
-		}
-	}
-	c.loops = append(c.loops, l)
+	l.link = newCoordinatorLink(l)
 	l.PostponeAutoCommit()
 	l.Subscribe(c.Metadata().Topic(e.Topic))
-	return l, nil
+	return l
+}
+
+// clientMode implements client.Mode.
+type clientMode struct{ loop *Loop }
+
+func (m clientMode) Send(x *client.Exchange) { m.loop.link.send(x) }
+
+func (m clientMode) PartitionsGivenUp(partitions []*meta.Partition) {
+	m.loop.offsetFetch = nil // another member may commit for them before they return
+	for _, p := range partitions {
+		delete(m.loop.cursors, p)
+	}
 }
 
 // Ended reports whether the process is gone.
@@ -129,14 +133,13 @@ func (l *Loop) Close() error {
 	}
 	l.membership.leave()
 	l.cluster.Emit(nil, event.ConsumerExited{Consumer: l.Self()})
-	return l.link.endTurn()
+	return l.link.closer.err
 }
 
 func (l *Loop) stop() {
 	l.hasEnded = true
 	l.Polled = nil
 	l.fetcher.buffer = nil
-	l.cluster.loops = client.Without(l.cluster.loops, []*Loop{l})
 	l.timer.Stop()
 	l.network.close()
 	l.link.disconnect()
@@ -192,7 +195,7 @@ func (l *Loop) runTurn() error {
 	}
 	l.membership.runBackground() // a poll may have moved the thread's deadlines
 	l.timer.Set(l.wakeup.atMs)
-	return l.link.endTurn()
+	return nil
 }
 
 // mayAskCoordinator reports whether a request can go to the coordinator now. If not, it sees to it

@@ -158,9 +158,6 @@ func (l *Loop) fetchOffsets(partitions []*meta.Partition) {
 			l.blockedUntilMs = l.coordinatorReadyMs
 		}
 	})
-	if fetch.hasEnded {
-		l.initPositions()
-	}
 }
 
 // initPositions starts each partition of an offsetFetch at its committed offset or, without one,

@@ -21,11 +21,6 @@ import (
 // leader.
 func (c *Cluster) ResetOffsets(groupName string, partitions []*meta.Partition,
 	offset int64) (kerr.Code, error) {
-	if !c.HostsGroups() {
-		if err := c.startOwnCoordinator(); err != nil {
-			return kerr.None, err
-		}
-	}
 	e := event.OffsetsReset{}
 	e.Group = groupName
 	e.Partitions = sim.PartitionNames(partitions)
@@ -52,10 +47,7 @@ func (c *Cluster) ResetOffsets(groupName string, partitions []*meta.Partition,
 	c.Emit(nil, event.OffsetsReset{GroupOffsets: sim.GroupOffsets(groupName, commit.Offsets)})
 	c.Spend(sim.WriteOperations)
 	c.Coordinator().Commit(event.Consumer{}, &commit)
-	if c.HostsGroups() {
-		return kerr.None, errors.Join(commit.Offsets[0].Err, c.replicateOffsetsNow())
-	}
-	return kerr.None, errors.Join(commit.Offsets[0].Err, c.scheduleCoordinator())
+	return kerr.None, errors.Join(commit.Offsets[0].Err, c.replicateOffsetsNow())
 }
 
 // checkReset returns why the coordinator would not take a reset, with the state of a group that has
@@ -69,7 +61,7 @@ func (c *Cluster) checkReset(groupName string) (group.State, kerr.Code) {
 	switch {
 	case state != group.Empty && state != group.Dead:
 		return state, kerr.NonEmptyGroup
-	case c.HostsGroups() && !c.canReplicateOffsets():
+	case !c.canReplicateOffsets():
 		return "", kerr.CoordinatorNotAvailable
 	}
 	return "", kerr.None

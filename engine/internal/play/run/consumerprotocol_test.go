@@ -34,14 +34,12 @@ func (w *faultWriter) withConsumerProtocol(h faultHistory) faultHistory {
 	return h
 }
 
-// churn returns a history in which members come, go and stall, with either coordinator. They commit
-// only finished work.
+// churn returns a history in which members come, go and stall. They commit only finished work.
 func (w *faultWriter) churn() faultHistory {
 	w.sessionMs = 4000
 	h := faultHistory{setup: []string{
 		"config mode=kafka replicas=3 partitions=4 auto.offset.reset=earliest " +
-			"session.timeout.ms=12000 max.poll.interval.ms=9000" +
-			w.one("", " offsets.topic.replication.factor=3"),
+			"session.timeout.ms=12000 max.poll.interval.ms=9000",
 		"consumer dan --group cooks", "load 1/s"}}
 	for range 14 {
 		name := w.one("ann", "bob", "cat")

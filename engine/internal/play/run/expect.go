@@ -105,7 +105,6 @@ func (s *runner) newQuery(c *command, want syntax.Value, rules expectRules) *que
 		rules:   rules,
 		model:   s.model,
 		last:    &s.last,
-		watcher: s.watcher,
 		command: c,
 		at:      s.target(),
 		want:    want,
@@ -121,7 +120,6 @@ func (s *Session) Measure(c *command, want syntax.Value) (value string, ok bool)
 		return "", false
 	}
 	q := s.newQuery(c, want, kafkaExpectations)
-	q.watcher = nil
 	value, why, err := q.value()
 	return value, err == nil && why == unknown{}
 }

@@ -7,7 +7,6 @@ import (
 
 	"kaenlog/engine/internal/play/kafka"
 	"kaenlog/engine/internal/play/syntax"
-	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"
@@ -20,14 +19,15 @@ var (
 		"controller ดับอยู่แล้ว เปิดใหม่ได้ด้วย restart controller"}
 	errRestartWhich = message{"{1} leads now, so name the broker: restart {0} or restart {1}",
 		"ตอนนี้ {1} เป็น leader ให้ระบุ broker ด้วย เช่น restart {0} หรือ restart {1}"}
-	errKillWhat = message{"kill takes a broker or a client: for {0}, write {1} {0}",
-		"kill ใช้ได้กับ broker หรือ client เท่านั้น สำหรับ {0} ให้เขียน {1} {0}"}
+	errKillController = message{
+		"kill takes a broker or a client: for controller, write crash controller",
+		"kill ใช้ได้กับ broker หรือ client เท่านั้น สำหรับ controller ให้เขียน crash controller"}
 	errNoProcess = message{
 		"there is no broker or client {0}: name one of {1}, or write kill alone for the leader of {2}",
 		"ไม่มี broker หรือ client ชื่อ {0} ให้เลือกจาก {1} หรือเขียนแค่ kill ถ้าหมายถึง leader ของ {2}"}
-	errHostedCoordinator = message{
-		"the coordinator is one of the brokers here: name that broker, as in {0} {1}",
-		"ใน cluster นี้ coordinator คือ broker ตัวหนึ่ง ให้ระบุชื่อ broker นั้น เช่น {0} {1}"}
+	errKillCoordinator = message{
+		"the coordinator is one of the brokers: name that broker, as in kill {0}",
+		"coordinator คือ broker ตัวหนึ่ง ให้ระบุชื่อ broker นั้น เช่น kill {0}"}
 	errKillWhich = message{"{0} is both a broker and a consumer: give the consumer another name",
 		"{0} เป็นชื่อของทั้ง broker และ consumer ให้ตั้งชื่อ consumer ใหม่"}
 )
@@ -62,11 +62,9 @@ func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
 	case s.consumers[name] != nil:
 		return s.needLoop(c, l)
 	case name == syntax.Controller:
-		return s.impossible(c, errKillWhat, name, "crash")
-	case name == syntax.Coordinator && s.cluster.HostsGroups():
-		return s.needCoordinatorsName(c)
+		return s.impossible(c, errKillController)
 	case name == syntax.Coordinator:
-		return s.impossible(c, errKillWhat, name, "restart")
+		return s.impossible(c, errKillCoordinator, s.model.CoordinatorsBroker().Name)
 	}
 	mayMeanConsumer := s.model.Group(name) != nil || option.Near(name, s.names("consumer")) != nil
 	if mayMeanConsumer {
@@ -74,17 +72,6 @@ func (s *kafkaMode) canKill(c *command, l *model.Log) *Error {
 	}
 	choices := strings.Join(s.names("process"), ", ")
 	return s.impossible(c, errNoProcess, name, choices, l.Partition.Name)
-}
-
-// needCoordinatorsName refuses a command for the coordinator of groups that live on the brokers.
-func (s *kafkaMode) needCoordinatorsName(c *command) *Error {
-	brokers := s.kafka.Brokers()
-	example := brokers[len(brokers)-1]
-	log := s.cluster.OffsetsLog()
-	if log != nil && log.Leader != meta.NoLeader {
-		example = brokers[log.Leader]
-	}
-	return s.impossible(c, errHostedCoordinator, c.Name(), example.Name)
 }
 
 // killsProducer reports whether kill means a producer by a name. A running consumer comes first.
@@ -130,9 +117,6 @@ func (s *kafkaMode) crash(c *command) *Error {
 // canRestart refuses a restart without a name if the leader is up and another broker is down or
 // stopping. It would restart the leader, but the script may mean the broker that led before.
 func (s *kafkaMode) canRestart(c *command, l *model.Log) *Error {
-	if c.Broker().Text == syntax.Coordinator && s.cluster.HostsGroups() {
-		return s.needCoordinatorsName(c)
-	}
 	if c.Broker().Given() || !l.Up {
 		return nil
 	}
@@ -146,11 +130,8 @@ func (s *kafkaMode) canRestart(c *command, l *model.Log) *Error {
 }
 
 func (s *kafkaMode) restart(c *command) *Error {
-	switch c.Broker().Text {
-	case syntax.Controller:
+	if c.Broker().Text == syntax.Controller {
 		return s.failure(c, s.kafka.RestartController())
-	case syntax.Coordinator:
-		return s.failure(c, s.kafka.RestartCoordinator())
 	}
 	return s.failure(c, s.broker().Restart(c.Has("--blank")))
 }
@@ -193,7 +174,8 @@ func (s *kafkaMode) elect(c *command) *Error {
 	wasNeeded := false
 	for _, p := range s.electionPartitions(c) {
 		code := s.kafka.ElectLeader(p, c.Has("--unclean"))
-		if code != kerr.ElectionNotNeeded {
+		counts := !p.IsOffsetsLog() || s.model.UsesOffsetsLog() || c.Has("--topic")
+		if counts && code != kerr.ElectionNotNeeded {
 			wasNeeded = true
 			firstFailure = cmp.Or(firstFailure, code)
 		}

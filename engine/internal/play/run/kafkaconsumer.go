@@ -95,11 +95,7 @@ func (s *kafkaMode) startConsumer(c *command) *Error {
 	description.AutoCommit = c.AutoCommits()
 	description.Settings = s.loopSettings(c)
 	description.Given = c.ClientConfig(s.given)
-	loop, err := s.kafka.NewLoop(description)
-	if err != nil {
-		return s.failure(c, err)
-	}
-	s.consumers[name] = loop
+	s.consumers[name] = s.kafka.NewLoop(description)
 	return nil
 }
 

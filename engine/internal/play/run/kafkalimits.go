@@ -13,7 +13,7 @@ const (
 	maxFaults  = 32
 	maxLoops   = 24 // consumers, each of which may read every record
 
-	maxKafkaOperations = 150_000_000 // each record is also replicated and fetched
+	maxKafkaOperations = 250_000_000 // each record is also replicated and fetched
 )
 
 var (

@@ -11,7 +11,7 @@ func TestKafkaModeSaysWhatItsExpectationsCount(t *testing.T) {
 		"config replicas=3 network.latency.ms=20;producer p acks=1;load 100/s;wait 2s;load 0;stop A;" +
 			"wait 5s;expect acknowledged-lost=n197,n198,n199,n200": "leader, B: n197 and n198.",
 		"consumer a --group g;load 10/s;wait 6s;kill a;consumer a --group g;wait 60s;" +
-			"expect skipped-count=450": "SKIPPED: that takes a past 450 offsets",
+			"expect skipped-count=421": "SKIPPED: that takes a past 421 offsets",
 		"load 10/s;wait 6s;consumer a --group g;wait 4s;expect lag=100": "counts as lag: 100 records",
 		"load 10/s;wait 60s;load 0;consumer a --group g --rate 1/s auto.offset.reset=earliest;" +
 			"wait 20m;expect repeated=690": "[690 in all",

@@ -10,9 +10,6 @@ import (
 // among the topics, so it is never one of a command's targets.
 
 var (
-	errOffsetsOutside = message{
-		"the brokers have __consumer_offsets only if config sets offsets.topic.replication.factor",
-		"broker จะมี __consumer_offsets ก็ต่อเมื่อ config ตั้ง offsets.topic.replication.factor"}
 	errOffsetsNotCreated = message{
 		"__consumer_offsets does not exist: lower offsets.topic.replication.factor to {0}",
 		"ยังไม่มี __consumer_offsets ให้ลด offsets.topic.replication.factor เหลือ {0}"}
@@ -28,10 +25,7 @@ var (
 
 // needOffsetsLog refuses a command unless the brokers have the offsets log.
 func (s *runner) needOffsetsLog(c *command) *Error {
-	switch {
-	case !s.cluster.HostsGroups():
-		return s.impossible(c, errOffsetsOutside)
-	case s.cluster.OffsetsLog() == nil:
+	if s.cluster.OffsetsLog() == nil {
 		return s.impossible(c, errOffsetsNotCreated, len(s.model.Brokers))
 	}
 	return nil

@@ -9,7 +9,6 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/narration"
-	"kaenlog/engine/internal/view/kafkanote"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -18,7 +17,6 @@ type query struct {
 	rules   expectRules
 	model   *model.Model
 	last    *results
-	watcher *kafkanote.Watcher // nil if nobody watches
 	command *command
 	at      *model.Log // the command's target
 	want    syntax.Value
@@ -28,11 +26,6 @@ type query struct {
 	limit      int   // a longer list differs from the expected one in any case
 	omitted    int   // the items beyond the limit
 	operations int64 // the batches that it has looked at
-}
-
-var errOutsideCoordinator = message{
-	"the coordinator is outside the brokers, unless config sets offsets.topic.replication.factor",
-	"coordinator อยู่นอก broker เพราะ config ไม่ได้ตั้ง offsets.topic.replication.factor",
 }
 
 // values adds those of some records to the list, up to the limit, and returns the list.
@@ -103,9 +96,6 @@ func (q *query) answer() (text string, why unknown, err error) {
 		text = p.LeaderName()
 	case "coordinator":
 		text = q.model.CoordinatorName()
-		if !q.model.HostsGroups() {
-			why.awaits = errOutsideCoordinator
-		}
 	case "leader-epoch":
 		text = itoa(int64(p.Epoch))
 	case "isr":
@@ -247,9 +237,6 @@ func (q *query) ofConsumer() (text string, why unknown) {
 		g = q.model.Group(named.Text)
 		totals = &g.Totals
 	}
-	if q.watcher != nil && (q.name == "committed" || q.name == "lag") {
-		q.watcher.Inspected(g)
-	}
 	switch q.name {
 	case "processed":
 		return q.values(totals.Processed), why
@@ -262,7 +249,10 @@ func (q *query) ofConsumer() (text string, why unknown) {
 	case "max-latency":
 		return q.maxLatency(g), why
 	case "lost":
-		return itoa(totals.Lost), why
+		if q.command.Has("--group") {
+			return itoa(g.Lost()), why
+		}
+		return itoa(c.Lost()), why
 	case "repeated":
 		return itoa(totals.Repeated), why
 	case "committed":

@@ -3,6 +3,7 @@ package run
 import (
 	"cmp"
 
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/view/model"
@@ -44,6 +45,9 @@ func (s *runner) targetsOf(c *command, scope scope) (all []*model.Log, _ *Error)
 	named, nodes := c.Broker(), s.model.Brokers
 	if named.N >= int64(len(nodes)) {
 		return nil, s.impossible(c, errNoBroker, named.Text, named.N+1)
+	}
+	if named.Text == syntax.Coordinator && s.cluster.HostsGroups() {
+		named.N = int64(s.model.CoordinatorsBroker().ID)
 	}
 	partitions, err := s.partitions(c, scope)
 	for _, p := range partitions {

@@ -17,7 +17,8 @@ var offsetsOverrides = []meta.Override{
 	{Name: "segment.bytes", Text: "262144"},
 }
 
-// HostsGroups reports whether the groups live on the brokers, and not on a machine of their own.
+// HostsGroups reports whether the groups live on the brokers, as they do in Kafka mode. In step
+// mode, they have a machine of their own.
 func (c *Cluster) HostsGroups() bool { return c.metadata.Settings.OffsetsReplicas > 0 }
 
 // OffsetsLog returns their partition. It is nil if it needs more replicas than there are brokers.

@@ -203,8 +203,11 @@ func (r *Replica) Compact(crashAfter string) (event.Compacted, error) {
 	var report partition.CompactionReport
 	err := r.run(func(p *broker.Partition) (err error) {
 		r.crashAfterSwapStep, r.crashErr = crashAfter, nil
-		r.cluster.work += 3 * r.Log().Size() // the offset map, the rewrite, and the copy
+		size := r.Log().Size()
 		report, err = p.Compact()
+		if !report.Skipped {
+			r.cluster.work += 3 * size // the offset map, the rewrite, and the copy
+		}
 		r.crashAfterSwapStep = ""
 		r.cluster.spendCompaction(report)
 		return errors.Join(err, r.crashErr)

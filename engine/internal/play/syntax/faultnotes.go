@@ -32,9 +32,6 @@ var (
 		" {0} เป็น group ให้เขียน group={0} หรือระบุชื่อ member"}
 	noteNoSender = message{"the script has no {0} that could send {1}",
 		" script ไม่มี {0} ที่จะส่ง {1}"}
-	noteNoSearch = message{
-		"consumers search for a coordinator only if config sets offsets.topic.replication.factor",
-		" consumer จะหา coordinator ก็ต่อเมื่อ config ตั้ง offsets.topic.replication.factor"}
 	noteNotFollowers = message{"; rules do not act on followers, so use isolate for those",
 		" และ rule ไม่มีผลกับ follower ถ้าจะตัด follower ให้ใช้ isolate"}
 )
@@ -138,8 +135,6 @@ func (p *Parser) whyNoClient(rule fault.Rule) string {
 	is := func(kind string) bool { return slices.Contains(p.namesOf(kind), rule.Client) }
 	_, broker, isBroker := option.Choice(rule.Client, BrokerNames)
 	switch {
-	case rule.API == "FindCoordinator" && !p.configured().Has("offsets.topic.replication.factor"):
-		return p.say(noteNoSearch)
 	case rule.Client == "" && senders == nil && rule.API == "Fetch":
 		return p.say(noteNoSender, "consumer", rule.API) + p.say(noteNotFollowers)
 	case rule.Client == "" && senders == nil:

@@ -84,17 +84,13 @@ func TestKafkasNamesLeadToOurSpelling(t *testing.T) {
 }
 
 func TestALineThatCanAffectNoClientGetsANote(t *testing.T) {
-	const (
-		hosted = "config offsets.topic.replication.factor=1\n"
-		member = "\nconsumer ann --group cooks --fail-on bad --on-error dead-letter"
-	)
+	const member = "\nconsumer ann --group cooks --fail-on bad --on-error dead-letter"
 	for lines, want := range map[string]string{
-		"reset cooks 0":                           "",
-		"reset coks 0":                            "did you mean cooks?",
-		"reset ann 0":                             "no group ann",
-		"fault FindCoordinator,delay=1s":          "offsets.topic.replication.factor",
-		hosted + "fault FindCoordinator,delay=1s": "",
-		"fault Produce,delay=1s,client=ann-dlt":   "",
+		"reset cooks 0":                         "",
+		"reset coks 0":                          "did you mean cooks?",
+		"reset ann 0":                           "no group ann",
+		"fault FindCoordinator,delay=1s":        "",
+		"fault Produce,delay=1s,client=ann-dlt": "",
 	} {
 		p := NewParser(narration.Language{})
 		commands, errs := p.Script([]byte("config mode=kafka\n" + lines + member))

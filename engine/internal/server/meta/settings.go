@@ -53,7 +53,7 @@ type Settings struct {
 	BrokerSessionMs, BrokerHeartbeatMs int64
 	ELRVersion                         int64 // eligible.leader.replicas.version
 	AutoLeaderRebalance                bool
-	OffsetsReplicas                    int64 // of the groups' log; zero keeps it outside the brokers
+	OffsetsReplicas                    int64 // of the groups' log; zero outside Kafka mode
 
 	// A topic may override these.
 	UncleanElection                bool
@@ -119,8 +119,17 @@ func (s *Settings) ScenarioDriver() Driver {
 // ScenarioSettings returns the given settings, over the defaults of the mode that they name.
 func ScenarioSettings(g Given) Settings {
 	s := Settings{}.Apply(g)
-	return Defaults(s.ScenarioDriver()).Apply(g)
+	s = Defaults(s.ScenarioDriver()).Apply(g)
+	if s.KafkaMode && s.OffsetsReplicas == 0 {
+		s.OffsetsReplicas = min(s.Replicas, kafkaOffsetsReplicas)
+	}
+	return s
 }
+
+// kafkaOffsetsReplicas is Kafka's default offsets.topic.replication.factor.
+//
+// Differs from Kafka: a smaller cluster gets fewer replicas, or no group would find a coordinator.
+const kafkaOffsetsReplicas = 3
 
 // Defaults returns the settings that a driver starts with.
 func Defaults(d Driver) Settings { return defaults[d] }
@@ -135,8 +144,11 @@ func readDefaults(d Driver) Settings {
 			k.row.set(&s, v)
 		}
 	}
-	if d == Serve { // these have no setting
+	// These have no setting.
+	if d == Serve {
 		s.Groups.EmptyRetentionMs, s.Groups.MaxGroupBytes = 10*option.Minute, 4<<20
+	}
+	if d != Scenario { // in step mode, a member joins only when the script says so
 		s.Groups.NewMemberTimeoutMs = 5 * option.Minute
 	}
 	return s

@@ -39,6 +39,7 @@ func TestEachDriverKeepsItsDefaults(t *testing.T) {
 	scenario.Retention.Ms, scenario.Replicas, scenario.MinISR = 604_800_000, 1, 1
 	scenario.ReplicaLagTimeMaxMs, scenario.ReplicaFetchMaxBytes = 30_000, 1<<20
 	scenario.Consumers = ConsumerSettings{false, 45_000, 300_000, "range"}
+	scenario.Snapshots, scenario.Fencing = true, true
 	scenario.TransactionTimeoutMs, scenario.Txns.Version = 60_000, 2
 	serve.ProducerIDExpirationMs = partition.DefaultProducerIDExpirationMs
 	serve.TimestampAfterMaxMs, serve.Compaction.MinDirtyRatio = 3_600_000, 0.5
@@ -196,7 +197,9 @@ func TestKafkaModeHasKafkasDefaults(t *testing.T) {
 		t.Errorf("mode=step gives %+v", got)
 	}
 	want.KafkaMode, want.NetworkLatencyMs, want.FlushMessages = true, 1, math.MaxInt64
-	want.Snapshots, want.Fencing, want.ELRVersion, want.AutoLeaderRebalance = true, true, 1, true
+	want.ELRVersion, want.AutoLeaderRebalance = 1, true
+	want.Groups.NewMemberTimeoutMs = 300_000
+	want.OffsetsReplicas, want.Groups.OffsetsRetentionMs = 1, 604_800_000
 	want.BrokerSessionMs, want.BrokerHeartbeatMs = 9000, 2000
 	want.CleanIntervalMs, want.Compaction.MinDirtyRatio = 300_000, 0.5
 	want.Consumers.ResetToLatest, want.Groups.InitialRebalanceDelayMs = true, 3000
@@ -207,6 +210,21 @@ func TestKafkaModeHasKafkasDefaults(t *testing.T) {
 		want.FlushMessages = messages
 		if got := ScenarioSettings(give(t, KafkaScenario, typed+" mode=kafka")); got != want {
 			t.Errorf("%q gives\n%+v, want\n%+v", typed, got, want)
+		}
+	}
+}
+
+func TestTheOffsetsLogHasAReplicaOnEachOfUpToThreeBrokers(t *testing.T) {
+	for typed, want := range map[string]int64{
+		"replicas=2": 2,
+		"replicas=3": 3,
+		"replicas=5": 3,
+		"replicas=5 offsets.topic.replication.factor=1": 1,
+		"replicas=2 offsets.topic.replication.factor=3": 3,
+	} {
+		got := ScenarioSettings(give(t, KafkaScenario, "mode=kafka "+typed)).OffsetsReplicas
+		if got != want {
+			t.Errorf("%s: got %d replicas, want %d", typed, got, want)
 		}
 	}
 }

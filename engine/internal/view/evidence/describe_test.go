@@ -24,7 +24,7 @@ var describeCases = []outputCase{
 		name: "no commit, and an idle member",
 		script: kafka + `; consumer ann --group g; consumer bob --group g; send tea; wait 7s
 			; describe groups`,
-		want:    []string{"g orders 0 - 1 - ann-", "g - range Stable 2"},
+		want:    []string{"g orders 0 - 1 - ann-", "g A range Stable 2"},
 		without: []string{"bob"},
 	},
 	{

@@ -1,6 +1,6 @@
 // Package kafkanote says where a scenario goes another way than Kafka would, because the script
 // plays the controller. It only observes, and says nothing where Kafka's outcome depends on timing,
-// as after all brokers have lost power. In Kafka mode, its notes are about groups: see groups.go.
+// as after all brokers have lost power. Kafka mode has a controller, and so no notes.
 //
 // Source: PartitionChangeBuilder.electAnyLeader and maybePopulateTargetElr, and
 // ReplicationControlManager.handleBrokerShutdown and electLeader, 4.1.0.
@@ -30,7 +30,6 @@ type Watcher struct {
 	downAtMs   map[*model.Broker]int64
 	said       map[string]bool
 	notes      []Note // of the current step
-	groups     *groupWatcher
 }
 
 // state is what Kafka would know about a partition.
@@ -42,15 +41,13 @@ type state struct {
 
 // New returns a watcher, whose Observe must get each event after the model.
 func New(m *model.Model, words narration.Language) *Watcher {
-	w := &Watcher{
+	return &Watcher{
 		model:      m,
 		words:      words,
 		partitions: map[*model.Partition]*state{},
 		downAtMs:   map[*model.Broker]int64{},
 		said:       map[string]bool{},
 	}
-	w.groups = newGroupWatcher(m, w.say)
-	return w
 }
 
 func (w *Watcher) of(p *model.Partition) *state {
@@ -70,7 +67,6 @@ func (w *Watcher) say(m message, args ...any) {
 // Observe takes the next event.
 func (w *Watcher) Observe(e event.Event) {
 	if w.model.Settings.KafkaMode {
-		w.groups.observe(e)
 		return
 	}
 	n, p := w.model.Broker(e.Broker), w.model.Partition(e.Partition)
@@ -188,9 +184,6 @@ func (w *Watcher) Electing(r *model.Log, allowUnclean bool) {
 		w.say(restartedFollower, r.Name)
 	}
 }
-
-// Inspected is called when a script expects something of a group's commits.
-func (w *Watcher) Inspected(g *model.Group) { w.groups.inspected(g) }
 
 // EndStep returns the notes on the command that has just run.
 func (w *Watcher) EndStep() (notes []Note) {

@@ -1,6 +1,6 @@
 package kafkanote
 
-// message is the wording of a note. Its id is released: README.md lists them.
+// message is the wording of a note. README.md lists the ids.
 type message struct{ id, en, th string }
 
 var (
@@ -44,25 +44,4 @@ var (
 			"it as an eligible leader replica (ELR), and can elect it cleanly once the ISR is empty.",
 		"{0} มี record ที่ commit แล้วครบ เพราะไม่มี commit เพิ่มตั้งแต่หลุดจาก ISR ถ้าเป็น Kafka " +
 			"จะนับเป็น eligible leader replica (ELR) ซึ่งเลือกได้แบบ clean เมื่อ ISR ว่าง"}
-)
-
-// The notes of Kafka mode.
-var (
-	outsideCoordinator = message{
-		id: "outside-coordinator",
-		en: "Group {0} has used a coordinator that is outside the brokers. In Kafka it is one of them, " +
-			"and the trouble with broker {1} would hold up commits and rebalances. To see that, add " +
-			"offsets.topic.replication.factor={2} to config.",
-		th: "group {0} ใช้ coordinator ที่อยู่นอก broker ถ้าเป็น Kafka coordinator จะอยู่บน broker " +
-			"ปัญหาของ broker {1} จึงจะทำให้ commit และ rebalance ติดไปด้วย " +
-			"ลองได้โดยเพิ่ม offsets.topic.replication.factor={2} ใน config",
-	}
-	offsetsNeverExpire = message{
-		id: "offsets-never-expire",
-		en: "Group {0} still has its offsets after more than seven idle days. Kafka would have " +
-			"deleted them, and auto.offset.reset would decide where to start. To see that, add " +
-			"offsets.retention.minutes=10080 to config.",
-		th: "group {0} ยังมี offset อยู่ทั้งที่ไม่ได้ใช้งานมาเกิน 7 วัน ถ้าเป็น Kafka จะลบทิ้งไปแล้ว " +
-			"และเริ่มอ่านตาม auto.offset.reset ลองได้โดยเพิ่ม offsets.retention.minutes=10080 ใน config",
-	}
 )

@@ -202,6 +202,7 @@ func (m *Model) applyMetadata(e event.Event) {
 		p.Leaderless, p.originals = what.Leader == meta.NoLeader, map[span][]*Stored{}
 		m.Partitions = PartitionsOf(m.Topics)
 	case event.Elected:
+		m.noteNewLeader(p.Leader, p.Replicas[what.Leader])
 		p.Leader, p.Epoch, p.ISR = p.Replicas[what.Leader], what.Epoch, what.ISR
 		p.ISROrder = orderISR(p.ISROrder, p.ISR)
 	case event.ISRChanged:

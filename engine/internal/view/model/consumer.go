@@ -34,7 +34,7 @@ type Run struct {
 	Topics           []*Topic // the one that it started with, then those that it has named
 	Positions        map[*Partition]int64
 
-	// If groups live on the brokers.
+	// In Kafka mode.
 	Coordinator      *Broker // that it has found, or nil
 	LacksCoordinator bool    // it has lost its coordinator, or searched for one in vain
 	BlockedInCommit  bool    // see event.CommitBlocked
@@ -51,8 +51,9 @@ type Run struct {
 // Totals is the work of a consumer or of a group.
 type Totals struct {
 	Processed []*Record
-	Lost      int64 // the records that were Skipped
 	Repeated  int64 // by Work.RepeatsOffset
+
+	lostCount int64 // of the records that were ever in Consumer.Skipped
 }
 
 // Read is a record at an offset, as a consumer has got it.
@@ -195,6 +196,7 @@ func (m *Model) polled(e event.Polled) {
 	c.Positions[p] = e.Position
 	delete(c.rewound, p)
 	for got, isDropped := range m.Delivered(e.Fetch, e.Position) {
+		delete(c.Group.behind, got.Record)
 		if !isDropped {
 			c.Polled = append(c.Polled, Read{got.Record, got.Offset()})
 		}
@@ -284,6 +286,6 @@ func (c *Consumer) settleDropped(run *Run) {
 		}
 	}
 	c.SkippedByAutoCommit = run.AutoCommit
-	c.Lost += int64(len(c.Skipped))
-	g.Lost += int64(len(c.Skipped))
+	c.lostCount += int64(len(c.Skipped))
+	g.lostCount += int64(len(c.Skipped))
 }

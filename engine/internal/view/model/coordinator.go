@@ -1,6 +1,8 @@
 package model
 
 import (
+	"cmp"
+
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
@@ -10,12 +12,14 @@ import (
 
 // The coordinator of groups that live on the brokers, and the offsets that it keeps.
 
-// OffsetsLog is the groups' log as the controller knows it. It has no replicas if the coordinator
-// is outside the brokers, or if there are too few of them.
+// OffsetsLog is the groups' log as the controller knows it. It has no replicas in step mode,
+// or if there are too few brokers.
 type OffsetsLog struct {
 	Replicas, ISR replica.Set
 	MinISR        int
 	Leader        *Broker // the coordinator, even if it is down; nil for none
+
+	lastLeader *Broker // nil until it has changed hands
 
 	Topic          event.TopicCreated // with its current settings
 	Assignment     []replica.ID
@@ -23,8 +27,18 @@ type OffsetsLog struct {
 	ELR, LastKnown replica.Set
 }
 
-// HostsGroups reports whether the coordinator is meant to be one of the brokers.
+// HostsGroups reports whether the coordinator is one of the brokers, as it is in Kafka mode.
 func (m *Model) HostsGroups() bool { return m.Settings.OffsetsReplicas > 0 }
+
+// UsesOffsetsLog reports whether any group has existed. Until then Kafka would not have created
+// that log, so nothing that happens to it is news.
+func (m *Model) UsesOffsetsLog() bool { return len(m.groups) > 0 }
+
+// CoordinatorsBroker returns the broker that coordinates, or else the last that did. If none ever
+// has, it returns the one that would be preferred.
+func (m *Model) CoordinatorsBroker() *Broker {
+	return cmp.Or(m.OffsetsLog.Leader, m.OffsetsLog.lastLeader, m.Brokers[len(m.Brokers)-1])
+}
 
 // CoordinatorName returns the name of the broker that coordinates, or "none".
 func (m *Model) CoordinatorName() string {
@@ -52,6 +66,7 @@ func (m *Model) applyCoordinator(what any) {
 		log.ISROrder = orderISR(log.ISROrder, log.ISR)
 		log.ELR = what.To.ELR
 		log.LastKnown = what.To.LastKnown
+		log.lastLeader = cmp.Or(log.Leader, log.lastLeader)
 		log.Leader = nil
 		if what.To.Leader != meta.NoLeader {
 			log.Leader = m.Brokers[what.To.Leader]

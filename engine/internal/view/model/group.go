@@ -41,6 +41,7 @@ type Group struct {
 	histories map[*Record]History
 	finished  map[*Partition]int // it has processed the first so many of Partition.written
 	starts    map[*Topic][]int64 // by partition: see begin
+	behind    map[*Record]int64  // stored at an offset that it had passed, and not polled since
 
 	forwarding map[*Run]Read // the records whose copies are on their way to a dead-letter topic
 }
@@ -69,6 +70,7 @@ func newGroup(name string) *Group {
 		work:            map[*Partition]int64{},
 		finished:        map[*Partition]int{},
 		forwarding:      map[*Run]Read{},
+		behind:          map[*Record]int64{},
 		starts:          map[*Topic][]int64{},
 	}
 }

@@ -132,6 +132,7 @@ func (l *Log) write(w trace.Written) {
 			b.Producer = l.judged
 		}
 		l.Partition.noteAppend(b)
+		l.model.noteReusedOffsets(b)
 	}
 	b.link()
 	b.count()

@@ -101,7 +101,7 @@ var tables = map[string]func(*model.Model, addRow){
 		for _, c := range m.Consumers {
 			p := m.Partitions[0]
 			row("consumer %s position=%d committed=%d lag=%d polled=%d lost=%d repeated=%d", c.Name,
-				c.Position(p), c.Group.Committed(p), c.Group.Lag(p), len(c.Polled), c.Lost, c.Repeated)
+				c.Position(p), c.Group.Committed(p), c.Group.Lag(p), len(c.Polled), c.Lost(), c.Repeated)
 		}
 	},
 	"work": func(m *model.Model, row addRow) {

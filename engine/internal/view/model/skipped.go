@@ -40,13 +40,17 @@ func (g *Group) IsNew(p *Partition) bool {
 	return g.starts[p.Topic] != nil && g.dueFrom(p, math.MaxInt64) < math.MaxInt64
 }
 
-// passed returns the offset below which the group will read nothing more, unless it goes back.
-func (g *Group) passed(p *Partition) int64 {
-	i := slices.IndexFunc(g.Consumers, func(c *Consumer) bool {
+// reader returns the running consumer that has the group's position in a partition, or nil.
+func (g *Group) reader(p *Partition) *Consumer {
+	return find(g.Consumers, func(c *Consumer) bool {
 		return !c.Ended() && c.Position(p) >= 0 && (!c.IsMember || g.Owners[p.Name] == c.Run)
 	})
-	if i >= 0 {
-		return g.Consumers[i].Position(p)
+}
+
+// passed returns the offset below which the group will read nothing more, unless it goes back.
+func (g *Group) passed(p *Partition) int64 {
+	if c := g.reader(p); c != nil {
+		return c.Position(p)
 	}
 	return max(g.Committed(p), g.progress[p].reached)
 }

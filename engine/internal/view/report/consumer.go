@@ -64,14 +64,11 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 	case event.GroupChanged:
 		r.about(event.CoordinatorRole, "")
 		r.groupChanged(r.model.Run(what.Subject.Member), what)
-	case event.CoordinatorRestarted:
-		r.about(event.CoordinatorRole, "")
-		r.tellShared(nil, "start", CoordinatorRestarts)
 	}
 }
 
 func (r *Reporter) autoCommitFailed(code string) {
-	if r.model.HostsGroups() && code == "NETWORK_EXCEPTION" {
+	if code == "NETWORK_EXCEPTION" {
 		r.tell("refuse", "The auto-commit of {0} gets no answer before its connection is closed.",
 			"auto-commit ของ {0} ไม่ได้คำตอบก่อนที่ connection จะถูกปิด").Recurs = true
 		return

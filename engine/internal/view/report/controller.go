@@ -28,6 +28,9 @@ func (r *Reporter) observeController(p *model.Partition, what any) {
 	case event.PartitionChanged:
 		r.partitionChanged(p, what)
 	case event.ElectionRefused:
+		if p == nil && !r.model.UsesOffsetsLog() {
+			return
+		}
 		why := r.say("no replica is available", "ไม่มี replica ที่พร้อมเลย")
 		switch {
 		case r.model.ControllerDown:

@@ -16,7 +16,9 @@ import (
 func (r *Reporter) observeCoordinator(what any) {
 	switch what := what.(type) {
 	case event.OffsetsLogChanged:
-		r.offsetsLogChanged(what.From, what.To)
+		if r.model.UsesOffsetsLog() {
+			r.offsetsLogChanged(what.From, what.To)
+		}
 	case event.CoordinatorLoaded:
 		r.coordinatorLoaded(what)
 	case event.OffsetsStored:
@@ -156,7 +158,7 @@ func (r *Reporter) whyNoCoordinator() string {
 // whyNoCommits says why the brokers cannot store a commit now. It returns "" if they can, or if no
 // consumer depends on them for that.
 func (r *Reporter) whyNoCommits() string {
-	if !r.model.HostsGroups() || !slices.ContainsFunc(r.model.Consumers, isRunning) {
+	if !slices.ContainsFunc(r.model.Consumers, isRunning) {
 		return ""
 	}
 	log := r.model.OffsetsLog

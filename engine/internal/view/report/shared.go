@@ -129,10 +129,6 @@ var (
 		"The group {3} begins a rebalance.",
 		"group {3} เริ่ม rebalance",
 	}
-	CoordinatorRestarts = narration.Message{
-		"The coordinator restarts, and reads the groups and commits back from its disk.",
-		"coordinator restart แล้วอ่าน group กับ offset ที่ commit ไว้กลับมาจาก disk",
-	}
 )
 
 // ResetPolicy returns the setting that has chosen a consumer's new position.

@@ -332,6 +332,9 @@ func (n *appendNarrator) producerExpired(l *log, id int64) {
 }
 
 func (n *appendNarrator) snapshotWritten(l *log, snapshot trace.SnapshotWritten) {
+	if snapshot.Producers == 0 {
+		return
+	}
 	e := n.logs.add("snapshot", l)
 	e.label = "snapshot"
 	e.text = n.words.say(

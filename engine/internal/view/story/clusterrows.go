@@ -151,11 +151,8 @@ func (cr *clusterRows) show(e *entry) {
 	}
 }
 
-// showCoordinator updates the row of the groups' log, if that is meant to be on the brokers.
+// showCoordinator updates the row of the groups' log.
 func (cr *clusterRows) showCoordinator(e *entry) {
-	if !cr.model.HostsGroups() {
-		return
-	}
 	log := cr.model.OffsetsLog
 	var broker any
 	if log.Leader != nil {

@@ -134,7 +134,9 @@ func (n *coordinatorNarrator) restarted(what event.CoordinatorRestarted) {
 	n.brokers.setUp(e, e.from, false)
 	e = n.actors.addCoordinatorEntry("start", n.words.say("start", "เปิดเครื่อง"))
 	e.weight = fault
-	e.text = n.words.sayShared(e, report.CoordinatorRestarts)
+	e.text = n.words.say(
+		"The coordinator restarts, and reads the groups and commits back from its disk.",
+		"coordinator restart แล้วอ่าน group กับ offset ที่ commit ไว้กลับมาจาก disk")
 	n.brokers.setUp(e, e.from, true)
 	for _, g := range n.groups.all {
 		g.joins = nil

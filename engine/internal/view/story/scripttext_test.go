@@ -10,6 +10,7 @@ import (
 
 func TestAnEventHasAShortLabelAndGivesItsReason(t *testing.T) {
 	const till, compact = "producer till --idempotent; ", "; roll; compact"
+	const forgetful = "config snapshots=off; " + till
 	for _, c := range []struct{ script, kind, label, text string }{
 		{till + "send bill=90 table1=tea --drop request", "produce", "bill=90, tea",
 			"Producer till sends bill=90 and tea (seq 0..1) to broker A"},
@@ -24,8 +25,10 @@ func TestAnEventHasAShortLabelAndGivesItsReason(t *testing.T) {
 			"SEQUENCE_NUMBER: seq 5 leaves a gap"},
 		{till + "send a; send b --seq 5", "refuse", "refused", "seq 5 leaves a gap"},
 		{till + strings.Repeat("send a; ", 6), "append", "+ a", "pushes seq 0 out of its window"},
-		{till + "send a; roll; send b; restart", "start", "start", "it remembers 1 batch."},
-		{till + "send a; roll; producer app; send b; restart", "start", "start", "remembers no producer"},
+		{till + "send a; roll; send b; restart", "start", "start", "it remembers 2 batches."},
+		{forgetful + "send a; roll; send b; restart", "start", "start", "it remembers 1 batch."},
+		{forgetful + "send a; roll; producer app; send b; restart", "start", "start",
+			"remembers no producer"},
 		{"config fsync=off; send a", "produce", "ack", "without waiting for the disk"},
 		{"send a --acks 0", "high-watermark", "HW 1", "with acks=0 broker A sends no ack"},
 		{"send a --drop ack; resend", "produce", "ack", "the new copy of a, at offset 1"},

@@ -38,13 +38,18 @@ func (w *Writer) printRoll(r *model.Log) {
 }
 
 // printProducerState reports the snapshots and expiries among the step's events from index from on.
+// A snapshot without producers changes nothing that a reader can see, so it gets no line.
 func (w *Writer) printProducerState(r *model.Log, from int) {
 	for e := range w.eventsAt(r, from) {
 		switch e := e.(type) {
 		case trace.SnapshotWritten:
-			w.printAt(r, "snapshot", savesSnapshot, e.File, e.Producers)
+			if e.Producers > 0 {
+				w.printAt(r, "snapshot", savesSnapshot, e.File, e.Producers)
+			}
 		case trace.SnapshotLoaded:
-			w.printAt(r, "snapshot", loadsSnapshot, e.File, e.Producers)
+			if e.Producers > 0 {
+				w.printAt(r, "snapshot", loadsSnapshot, e.File, e.Producers)
+			}
 		case trace.ProducerExpired:
 			w.printAt(r, "window", expires, e.Producer)
 		}

@@ -25,7 +25,7 @@ var (
 		"ไม่มี coordinator เพราะ offsets.topic.replication.factor={0} ต้องมี broker {0} ตัว"}
 )
 
-// printCoordinator prints where the groups live, unless that is outside the brokers.
+// printCoordinator prints which brokers have the groups, in Kafka mode.
 func (w *Writer) printCoordinator() {
 	if !w.model.HostsGroups() {
 		return
@@ -63,7 +63,7 @@ func (w *Writer) showConsumers() {
 		for _, r := range shown {
 			processed.Add(syntax.Quote(r.Value))
 		}
-		totals := []string{itoa(c.Lost), itoa(c.Repeated), processed.String()}
+		totals := []string{itoa(c.Lost()), itoa(c.Repeated), processed.String()}
 		if len(c.Positions) == 0 || c.Ended() && w.model.Settings.KafkaMode {
 			table.Add(append([]string{c.Name, "-", "-"}, totals...)...)
 			continue
