@@ -180,7 +180,7 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 }
 
 func TestTheTranscriptExplainsSurprises(t *testing.T) {
-	const forgotten = "config snapshots=off fencing=off; " +
+	const forgotten = "config snapshots=off; " +
 		"producer p --idempotent; send a; roll; producer q; send b; restart; "
 	for script, want := range map[string]string{
 		`send {"qty":2}`:                                  "note      double quotes are syntax",

@@ -39,7 +39,7 @@ func TestTopicsAndPartitions(t *testing.T) {
 		"a sequence for each partition": three + safe + "send table1=a table1=b; " + spread +
 			" --drop ack; resend; expect verdict=DUPLICATE base-offset=2; " +
 			"expect --partition 2 base-offset=0 log=c; send table2=d --seq 1; expect verdict=APPEND",
-		"a refused --seq leaves that partition's counter": "config fencing=off; " + three + safe +
+		"a refused --seq leaves that partition's counter": "config snapshots=off; " + three + safe +
 			"send table1=a; " +
 			"send table1=b table2=c --seq 1; expect error=45; expect --partition 0 error=NONE; " +
 			"send table1=d table2=e; expect error=NONE log=a,b,d",

@@ -103,7 +103,7 @@ func TestOnlyCommitsShowThatAGroupKeepsUp(t *testing.T) {
 	checkHeadlineCases(t, "config mode=kafka; ", []headlineCase{
 		{cook + "; load 1/s; wait 10s", "the group keeps up", "its commits follow"},
 		{cook + "; load 1/s; wait 10s; kill k", "Writes are flowing,", "every partition has a leader"},
-		{"consumer k --group g; load 1/s; wait 9s; fault OffsetCommit,delay=20s; wait 15s",
+		{"consumer k --group g; load 1/s; wait 9s; fault OffsetCommit,error=14; wait 15s",
 			"The commits of the group are behind", "it has read further"},
 		{backlog + cook + " max.poll.records=2; wait 10s", "Catching up", "the group processes 2/s"},
 		{backlog + cook + "; wait 10s", "A backlog of", "the group processes 2/s"},

@@ -115,9 +115,9 @@ func TestOnlyAClassicStaticMemberInheritsItsClientID(t *testing.T) {
 		return kafka + "; consumer ann" + member + "; leave ann; consumer bob" + member
 	}
 	for script, want := range map[string]string{
-		replace("classic"):                           "/10.0.0.1 ann",
-		replace("classic") + "; restart coordinator": "/10.0.0.1 ann",
-		replace("consumer"):                          "/10.0.0.2 bob",
+		replace("classic"): "/10.0.0.1 ann",
+		replace("classic") + "; restart coordinator; wait 5s": "/10.0.0.1 ann",
+		replace("consumer"): "/10.0.0.2 bob",
 	} {
 		outputCase{script: script + "; describe groups", want: []string{want}}.check(t)
 	}
