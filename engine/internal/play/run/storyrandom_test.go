@@ -29,8 +29,8 @@ func (w *scriptWriter) sometimes(of ...string) string {
 func (w *scriptWriter) config() string {
 	return "config replicas=" + w.one("1", "2", "3") + w.sometimes("fsync=off") +
 		w.sometimes("partitions=2", "partitions=3") +
-		w.sometimes("segment.bytes=200", "segment.bytes=400") + w.sometimes("snapshots=on") +
-		w.sometimes("fencing=on") + w.sometimes("truncation=high-watermark") +
+		w.sometimes("segment.bytes=200", "segment.bytes=400") + w.sometimes("snapshots=off") +
+		w.sometimes("fencing=off") + w.sometimes("truncation=high-watermark") +
 		w.sometimes("min.insync.replicas=2") + w.sometimes("replica.fetch.max.bytes=1") +
 		w.sometimes("producer.id.expiration.ms=20000") + w.sometimes("delete.retention.ms=1000") +
 		w.sometimes("cleanup.policy=compact,delete") +

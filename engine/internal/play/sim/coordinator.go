@@ -34,12 +34,12 @@ type Coordinator struct {
 	txns *broker.TxnCoordinator // nil before StartTransactions
 }
 
-// Coordinator returns the coordinator, or nil before StartCoordinator. If the cluster HostsGroups,
+// Coordinator returns the coordinator, or nil before StartCoordinator. In Kafka mode,
 // it is the one that was elected last, or nil once that has ended.
 func (c *Cluster) Coordinator() *Coordinator { return c.coordinator }
 
 // StartCoordinator returns the coordinator's own machine, which the first call starts on an empty
-// disk. The cluster must not host its groups.
+// disk. Only step mode has one.
 //
 // Errors: only failures of the simulation.
 func (c *Cluster) StartCoordinator() (*Coordinator, error) {

@@ -75,14 +75,14 @@ func DescribeGroups(m *model.Model, words narration.Language) (all []Group) {
 }
 
 func describeGroup(m *model.Model, g *model.Group, words narration.Language) Group {
-	if m.HostsGroups() && !isServing(m, m.OffsetsLog.Leader) {
+	if m.Settings.KafkaMode && !isServing(m, m.OffsetsLog.Leader) {
 		return Group{Name: g.Name, Notice: words.Format(noCoordinator, g.Name)}
 	}
 	if g.State == group.Dead {
 		return Group{Name: g.Name, Notice: words.Format(unknownGroup, g.Name)}
 	}
 	described := Group{Name: g.Name, State: string(g.State), Members: len(g.Listed)}
-	if m.HostsGroups() {
+	if m.Settings.KafkaMode {
 		described.Coordinator = m.CoordinatorName()
 	}
 	if g.State == group.Stable || g.UsesConsumerProtocol {

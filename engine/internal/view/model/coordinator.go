@@ -27,9 +27,6 @@ type OffsetsLog struct {
 	ELR, LastKnown replica.Set
 }
 
-// HostsGroups reports whether the coordinator is one of the brokers, as it is in Kafka mode.
-func (m *Model) HostsGroups() bool { return m.Settings.OffsetsReplicas > 0 }
-
 // UsesOffsetsLog reports whether any group has existed. Until then Kafka would not have created
 // that log, so nothing that happens to it is news.
 func (m *Model) UsesOffsetsLog() bool { return len(m.groups) > 0 }

@@ -174,7 +174,7 @@ func (m *Model) message(msg event.Message) {
 	case event.SyncGroup:
 		m.Run(body.Member).waits = isRequest
 	case event.Commit:
-		if m.HostsGroups() {
+		if m.Settings.KafkaMode {
 			return // there, a commit counts from event.OffsetsStored on
 		}
 		for i := 0; !isRequest && body.Err == kerr.None && i < len(body.Offsets); i++ {

@@ -151,8 +151,11 @@ func (cr *clusterRows) show(e *entry) {
 	}
 }
 
-// showCoordinator updates the row of the groups' log.
+// showCoordinator updates the row of the groups' log, once a group uses it.
 func (cr *clusterRows) showCoordinator(e *entry) {
+	if !cr.model.UsesOffsetsLog() {
+		return
+	}
 	log := cr.model.OffsetsLog
 	var broker any
 	if log.Leader != nil {

@@ -27,7 +27,7 @@ var (
 
 // printCoordinator prints which brokers have the groups, in Kafka mode.
 func (w *Writer) printCoordinator() {
-	if !w.model.HostsGroups() {
+	if !w.model.Settings.KafkaMode {
 		return
 	}
 	log := w.model.OffsetsLog
