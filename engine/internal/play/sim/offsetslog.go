@@ -26,7 +26,7 @@ func (c *Cluster) OffsetsLog() *meta.Partition { return c.offsetsLog }
 // Differs from Kafka: there the first FindCoordinator request creates it.
 func (c *Cluster) createOffsetsLog() {
 	s := &c.metadata.Settings
-	if !s.KafkaMode || s.OffsetsReplicas > s.Replicas {
+	if s.OffsetsReplicas == 0 || s.OffsetsReplicas > s.Replicas {
 		return
 	}
 	t, err := c.metadata.NewTopic(meta.OffsetsTopic, 1, offsetsOverrides, 0)
