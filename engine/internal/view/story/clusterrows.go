@@ -66,7 +66,7 @@ func (cr *clusterRows) update(e *entry, ev event.Event) {
 		if t != nil { // __consumer_offsets has no row
 			cr.tables.set(e, row{"topics", t.Name}, "settings", cr.partitions.settingsOf(t))
 		}
-	case event.OffsetsLogChanged:
+	case event.OffsetsLogChanged, event.ConsumerStarted, event.OffsetsReset:
 		cr.showCoordinator(e)
 	case event.LeaderLearned:
 		a := cr.actors.ensure(e, what.Client)
