@@ -137,10 +137,11 @@ var replacements = map[string]string{
 	"nil":         "None",
 	"quit":        "exit()",
 	"sys":         "exit()",
-	"isinstance":  `type(x) == type(0)`,
+	"isinstance":  "type(x) == int",
 	"map":         "[f(x) for x in items]",
 	"filter":      "[x for x in items if f(x)]",
-	"iter":        "next((x for x in items), None)",
+	"iter":        "(x for x in items)",
+	"dir":         `hasattr(x, "offset")`,
 	"assert":      `if not ok: fail("why")`,
 	"pow":         "1 << n  # pow(2, n)",
 	"divmod":      "a // b, a % b",
@@ -164,7 +165,7 @@ func (p *Program) explainUndefined(name string, scope Scope) string {
 	case slices.Contains(scope.Withheld, name):
 		return p.Say("This level has no {0}. It has: {1}.", "ด่านนี้ไม่มี {0} ที่ใช้ได้คือ {1}",
 			name, strings.Join(scope.Available, ", "))
-	case name == "uuid" || name == "uuid4" || name == "random" || name == "secrets":
+	case slices.Contains([]string{"uuid", "uuid4", "random", "secrets", "hash"}, name):
 		return p.Say(
 			"Our Python has no {0}, because every run must be repeatable. Make the value from your data.",
 			"Python ของเราไม่มี {0} เพราะการรันทุกครั้งต้องได้ผลเหมือนเดิม ให้สร้างค่าจากข้อมูลที่มีแทน", name)
@@ -183,7 +184,7 @@ func (p *Program) explainUndefined(name string, scope Scope) string {
 			name, replacements[name])
 	}
 	known := slices.Concat(variables, scope.Available, builtinsLike(name))
-	known = slices.DeleteFunc(known, func(name string) bool { return strings.HasPrefix(name, "__") })
+	known = slices.DeleteFunc(known, func(name string) bool { return name == itemName })
 	if near := option.Near(name, known); len(near) > 0 && len(name) > 1 {
 		return p.Say("{0} is not defined. Did you mean {1}?", "ไม่รู้จักชื่อ {0} หมายถึง {1} หรือเปล่า",
 			name, near[0])
@@ -195,7 +196,7 @@ func (p *Program) explainUndefined(name string, scope Scope) string {
 // builtinsLike returns the built-in names with the same first letter and nearly the same length.
 // There are so many that most short words are near one, as "order" is near "ord".
 func builtinsLike(name string) []string {
-	all := slices.Concat(builtins.Keys(), starlark.Universe.Keys())
+	all := append(builtins.Keys(), "None", "True", "False")
 	return slices.DeleteFunc(all, func(builtin string) bool {
 		extra := len(name) - len(builtin)
 		return extra < -1 || extra > 1 || !strings.EqualFold(name[:1], builtin[:1])

@@ -2,6 +2,7 @@ package program
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -19,8 +20,7 @@ const (
 
 func join(thread *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple,
 	kwargs []starlark.Tuple) (starlark.Value, error) {
-	method, _ := starlark.String("").Attr("join") // every string has it
-	return method.(*starlark.Builtin).CallInternal(thread, args, kwargs)
+	return methodOf(starlark.String(""), "join").CallInternal(thread, args, kwargs)
 }
 
 // format takes a field's value, its conversion and its format specification.
@@ -37,7 +37,7 @@ func format(_ *starlark.Thread, b *starlark.Builtin, args starlark.Tuple,
 	}
 	_, isString := value.(starlark.String)
 	if conversion == "r" || (!isString && (conversion == "s" || text == "")) {
-		value = starlark.String(value.String())
+		value = starlark.String(repr(value))
 	}
 	if text == "" {
 		return value, nil
@@ -86,7 +86,8 @@ func (s specification) apply(value starlark.Value) (string, bool) {
 		if s.precision >= 0 {
 			text = starlark.String(fmt.Sprintf("%.*s", s.precision, string(text)))
 		}
-		return s.pad("", string(text), "<"), s.kind == "" || s.kind == "s"
+		isForText := (s.kind == "" || s.kind == "s") && s.sign == "" && !s.hasPrefix && !s.hasCommas
+		return s.pad("", string(text), "<"), isForText
 	}
 	number, fits := s.number(asNumber(value))
 	digits, isNegative := strings.CutPrefix(number, "-")
@@ -100,6 +101,9 @@ func (s specification) apply(value starlark.Value) (string, bool) {
 	if s.hasCommas {
 		digits = withCommas(digits)
 	}
+	if s.hasCommas && (s.padsWithZeros || s.fill == "0") { // Python may put commas among the zeros
+		fits = fits && len(sign)+len(digits) >= s.width
+	}
 	return s.pad(sign, digits, ">"), fits
 }
 
@@ -110,18 +114,26 @@ func (s specification) number(value starlark.Value) (string, bool) {
 	if precision < 0 {
 		precision = 6
 	}
-	switch s.kind {
-	case "":
-		if s.precision >= 0 {
-			return strconv.FormatFloat(x, 'g', precision, 64), isNumber && !isInt
-		}
-		return value.String(), isNumber
-	case "e", "f", "g":
-		return strconv.FormatFloat(x, s.kind[0], precision, 64), isNumber
-	case "%":
-		return strconv.FormatFloat(100*x, 'f', precision, 64) + "%", isNumber
+	if s.kind == "%" {
+		x *= 100
 	}
-	if !isInt || s.kind == "s" {
+	isPlain := isNumber && !math.IsInf(x, 0) && !s.hasPrefix
+	switch {
+	case s.kind == "" && s.precision >= 0:
+		// Python keeps a digit after the point, or else writes an exponent.
+		text := strconv.FormatFloat(x, 'g', precision, 64)
+		if !strings.ContainsAny(text, ".e") {
+			hasRoom := len(strings.TrimPrefix(text, "-")) < precision
+			return text + ".0", isPlain && !isInt && hasRoom
+		}
+		return text, isPlain && !isInt
+	case s.kind == "":
+		return repr(value), isPlain || isInt
+	case s.kind == "e" || s.kind == "f" || s.kind == "g":
+		return strconv.FormatFloat(x, s.kind[0], precision, 64), isPlain
+	case s.kind == "%":
+		return strconv.FormatFloat(x, 'f', precision, 64) + "%", isPlain
+	case !isInt || s.kind == "s" || s.precision >= 0 || (s.hasCommas && s.kind != "d"):
 		return "", false
 	}
 	return fmt.Sprintf("%"+s.kind, n.BigInt()), true

@@ -113,7 +113,7 @@ func (f fStringScanner) field() string {
 	} else if !f.skip("}") {
 		f.fail(f.start, wrongField)
 	}
-	value := render(tokens, call{})
+	value := render(tokens)
 	return label + formatName + "((" + value + `), "` + conversion + `", ` + specification + ")"
 }
 

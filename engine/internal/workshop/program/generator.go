@@ -1,87 +1,109 @@
 package program
 
 import (
-	"errors"
+	"slices"
 
 	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
 )
 
-// This file has Python's functions that may stop before their last item: any, all and next.
+// Starlark has no generators. translate writes one as a marked comprehension, and this file turns
+// each of its "for" clauses into a function that handles one item:
+//
+//	__generator__([x * 2 for x in items if x])
+//	<generator>(items, lambda <item>: [x * 2 for x in [<item>] if x], False)
+//
+// If another "for" follows, the function's list has a generator for the rest, and the last argument
+// is True.
+const (
+	generatorMark = "__generator__"
+	generatorName = "<generator>"
+	itemName      = "<item>"
+)
 
-// generatorName is the function with which a translated program makes a generator.
-const generatorName = "__generator__"
-
-// generator is a function that calls its argument with each item, and ends if that fails.
-type generator struct{ *starlark.Function }
-
-func (generator) Type() string { return "generator" }
-
-func newGenerator(_ *starlark.Thread, b *starlark.Builtin, args starlark.Tuple,
-	kwargs []starlark.Tuple) (starlark.Value, error) {
-	var g generator
-	err := starlark.UnpackPositionalArgs(b.Name(), args, kwargs, 1, &g.Function)
-	return g, err
+func expandGenerators(tree *syntax.File) {
+	syntax.Walk(tree, func(node syntax.Node) bool {
+		call, isCall := node.(*syntax.CallExpr)
+		if !isCall || !isName(call.Fn, generatorMark) || len(call.Args) != 1 {
+			return true
+		}
+		if c, ok := call.Args[0].(*syntax.Comprehension); ok && !c.Curly {
+			*call = *expandClauses(c, c.Clauses)
+		}
+		return true
+	})
 }
 
-var errFound = errors.New("found")
+func isName(x syntax.Node, names ...string) bool {
+	id, isIdent := x.(*syntax.Ident)
+	return isIdent && slices.Contains(names, id.Name)
+}
 
-// find returns the first item that is wanted, or nil. It computes no later one.
-func (g generator) find(thread *starlark.Thread,
-	isWanted func(starlark.Value) bool) (found starlark.Value, _ error) {
-	yield := starlark.NewBuiltin("yield", func(_ *starlark.Thread, _ *starlark.Builtin,
-		args starlark.Tuple, _ []starlark.Tuple) (starlark.Value, error) {
-		if len(args) == 1 && isWanted(args[0]) {
-			found = args[0]
-			return nil, errFound
-		}
-		return starlark.None, nil
-	})
-	_, err := starlark.Call(thread, g.Function, starlark.Tuple{yield}, nil)
-	if found != nil {
-		return found, nil
+// expandClauses takes some last clauses of a comprehension, which begin with a "for".
+func expandClauses(c *syntax.Comprehension, clauses []syntax.Node) *syntax.CallExpr {
+	loop := clauses[0].(*syntax.ForClause)
+	name := func(text string) syntax.Expr { return &syntax.Ident{NamePos: loop.For, Name: text} }
+
+	oneItem := &syntax.ListExpr{Lbrack: loop.In, List: []syntax.Expr{name(itemName)}, Rbrack: loop.In}
+	step := &syntax.Comprehension{Lbrack: c.Lbrack, Body: c.Body, Rbrack: c.Rbrack}
+	step.Clauses = []syntax.Node{
+		&syntax.ForClause{For: loop.For, Vars: loop.Vars, In: loop.In, X: oneItem},
 	}
-	return nil, err
+	isNested := "False"
+	for i, clause := range clauses[1:] {
+		if _, isLoop := clause.(*syntax.ForClause); isLoop {
+			step.Body, isNested = expandClauses(c, clauses[1+i:]), "True"
+			break
+		}
+		step.Clauses = append(step.Clauses, clause)
+	}
+	function := &syntax.LambdaExpr{Lambda: loop.For, Params: []syntax.Expr{name(itemName)}, Body: step}
+	return &syntax.CallExpr{Fn: name(generatorName), Lparen: loop.For, Rparen: c.Rbrack,
+		Args: []syntax.Expr{loop.X, function, name(isNested)}}
 }
 
-// quantifier returns any or all, which also takes a generator. An item whose truth is the decisive
-// one makes that the result.
-func quantifier(name string, decisive starlark.Bool) *starlark.Builtin {
-	return starlark.NewBuiltin(name, func(thread *starlark.Thread, _ *starlark.Builtin,
-		args starlark.Tuple, kwargs []starlark.Tuple) (starlark.Value, error) {
-		var items starlark.Value
-		if err := starlark.UnpackPositionalArgs(name, args, kwargs, 1, &items); err != nil {
-			return nil, err
-		}
-		g, isGenerator := items.(generator)
-		if !isGenerator {
-			return universal(name).CallInternal(thread, args, kwargs)
-		}
-		found, err := g.find(thread, func(item starlark.Value) bool { return item.Truth() == decisive })
-		if found == nil {
-			return !decisive, err
-		}
-		return decisive, nil
-	})
-}
-
-// next takes only a generator that is written as its argument, so it never sees one twice.
-func next(thread *starlark.Thread, b *starlark.Builtin, args starlark.Tuple,
-	kwargs []starlark.Tuple) (starlark.Value, error) {
-	var items, otherwise starlark.Value
-	err := starlark.UnpackPositionalArgs(b.Name(), args, kwargs, 1, &items, &otherwise)
+func newGenerator(thread *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple,
+	_ []starlark.Tuple) (starlark.Value, error) {
+	nextInput, err := sourceOf(args[0])
 	if err != nil {
 		return nil, err
 	}
-	g, isGenerator := items.(generator)
-	if !isGenerator {
-		return nil, errors.New("next: not a generator")
+	next := func() (starlark.Value, error) {
+		for {
+			input, err := nextInput()
+			if input == nil || err != nil {
+				return nil, err
+			}
+			results, err := starlark.Call(thread, args[1], starlark.Tuple{input}, nil)
+			if err != nil {
+				return nil, err
+			}
+			if result := itemAt(results.(*starlark.List), 0); result != nil {
+				return result, nil
+			}
+		}
 	}
-	found, err := g.find(thread, func(starlark.Value) bool { return true })
-	switch {
-	case found != nil || err != nil:
-		return found, err
-	case otherwise == nil:
-		return nil, errors.New("next: no item")
+	if args[2].Truth() {
+		next = flatten(next)
 	}
-	return otherwise, nil
+	return newIterator(thread, "generator", next), nil
+}
+
+// flatten takes a source of generators, and returns one of their items.
+func flatten(nextGenerator source) source {
+	var current *iterator
+	return func() (starlark.Value, error) {
+		for {
+			if current != nil {
+				if item, err := current.next(); item != nil || err != nil {
+					return item, err
+				}
+			}
+			generator, err := nextGenerator()
+			if generator == nil || err != nil {
+				return nil, err
+			}
+			current = generator.(*iterator)
+		}
+	}
 }

@@ -14,6 +14,9 @@ const (
 
 	// maxFunctions bounds how deeply calls nest, since no function may be running twice.
 	maxFunctions = 100
+
+	// maxCallDepth bounds how deeply iterators nest. Each is a call, among those of the functions.
+	maxCallDepth = 2 * maxFunctions
 )
 
 // checkNesting returns nil if a browser's stack is enough to compile and run the program.

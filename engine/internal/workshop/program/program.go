@@ -1,8 +1,9 @@
 // Package program compiles and runs a learner's Starlark, and explains its errors to somebody who
 // knows Python. It knows nothing of Kafka: the caller supplies the objects that a program calls.
 //
-// A source is decoded, translated from everyday Python, parsed, and then rewritten with the hooks
-// that enforce bounds.go.
+// A program means what it means in Python, or stops with an error at its line. A source is decoded,
+// translated into Starlark's syntax, parsed, and then rewritten with hooks. The hooks, and the guards
+// around built-in functions and methods, enforce that rule and bounds.go.
 package program
 
 import (
@@ -76,6 +77,9 @@ func Compile(source []byte, scope Scope, l narration.Language) (*Program, *Error
 		_, position := p.compiled.Load(0)
 		return nil, &Error{Line: int(position.Line), Message: l.Format(noImports)}
 	}
+	if mistake := p.checkNames(scope); mistake != nil {
+		return nil, mistake
+	}
 	return p, nil
 }
 
@@ -85,6 +89,10 @@ func (p *Program) compile(translated string, scope Scope) (err error) {
 		return err
 	}
 	if mistake := p.checkNesting(); mistake != nil {
+		return mistake
+	}
+	expandGenerators(p.tree)
+	if mistake := p.checkNesting(); mistake != nil { // each generator has become a function
 		return mistake
 	}
 	rewrite(p.tree)
@@ -104,9 +112,7 @@ func (p *Program) compile(translated string, scope Scope) (err error) {
 // Run runs the program from its first line, with no variables. objects has a value for each name of
 // Scope.Available. If one of them returns an *Error, its message is kept.
 func (p *Program) Run(thread *starlark.Thread, objects starlark.StringDict) *Error {
-	predeclared := maps.Clone(p.own)
-	maps.Copy(predeclared, objects)
-	_, err := p.compiled.Init(thread, predeclared)
+	err := p.execute(thread, objects)
 	if err == nil {
 		return nil
 	}
@@ -123,6 +129,24 @@ func (p *Program) Run(thread *starlark.Thread, objects starlark.StringDict) *Err
 		}
 	}
 	return result
+}
+
+// execute is Run without an explanation of the error.
+func (p *Program) execute(thread *starlark.Thread, objects starlark.StringDict) (err error) {
+	defer func() {
+		switch cause := recover().(type) {
+		case nil:
+		case interruption:
+			err = cause.error
+		default:
+			panic(cause)
+		}
+	}()
+	predeclared := maps.Clone(p.own)
+	maps.Copy(predeclared, objects)
+	predeclared[loopHook] = looping(thread)
+	_, err = p.compiled.Init(thread, predeclared)
+	return err
 }
 
 // locate moves an error to a line, and to the innermost while loop around it if there is one.

@@ -1,13 +1,10 @@
 package program
 
-import "go.starlark.net/syntax"
+import (
+	"strings"
 
-// operatorHooks has the operators that are ours to carry out, with and without "=".
-var operatorHooks = map[syntax.Token]string{
-	syntax.STAR: multiplyHook, syntax.STAR_EQ: multiplyHook,
-	syntax.LTLT: shiftHook, syntax.LTLT_EQ: shiftHook,
-	syntax.PERCENT: percentHook, syntax.PERCENT_EQ: percentHook,
-}
+	"go.starlark.net/syntax"
+)
 
 // rewrite adds the hooks to a program before it is compiled.
 func rewrite(tree *syntax.File) {
@@ -18,10 +15,71 @@ func rewrite(tree *syntax.File) {
 	})
 	targets := targetsIn(nodes)
 	for _, node := range nodes {
-		if !targets[node] {
+		for _, part := range partsOf(node) {
+			if canHaveTwinKeys(*part) {
+				*part = hooked(keysHook, *part, syntax.Start(*part))
+			}
+		}
+		if _, isTuple := node.(*syntax.TupleExpr); !isTuple || !targets[node] {
 			rewriteNode(node)
 		}
 	}
+}
+
+// partsOf returns the places of the expressions that a node evaluates. Some may hold nil.
+func partsOf(node syntax.Node) []*syntax.Expr {
+	switch node := node.(type) {
+	case *syntax.ExprStmt:
+		return []*syntax.Expr{&node.X}
+	case *syntax.AssignStmt:
+		return []*syntax.Expr{&node.RHS}
+	case *syntax.ReturnStmt:
+		return []*syntax.Expr{&node.Result}
+	case *syntax.IfStmt:
+		return []*syntax.Expr{&node.Cond}
+	case *syntax.WhileStmt:
+		return []*syntax.Expr{&node.Cond}
+	case *syntax.ForStmt:
+		return []*syntax.Expr{&node.X}
+	case *syntax.ForClause:
+		return []*syntax.Expr{&node.X}
+	case *syntax.IfClause:
+		return []*syntax.Expr{&node.Cond}
+	case *syntax.Comprehension:
+		return []*syntax.Expr{&node.Body}
+	case *syntax.LambdaExpr:
+		return []*syntax.Expr{&node.Body}
+	case *syntax.ParenExpr:
+		return []*syntax.Expr{&node.X}
+	case *syntax.UnaryExpr:
+		return []*syntax.Expr{&node.X}
+	case *syntax.DotExpr:
+		return []*syntax.Expr{&node.X}
+	case *syntax.BinaryExpr:
+		return []*syntax.Expr{&node.X, &node.Y}
+	case *syntax.IndexExpr:
+		return []*syntax.Expr{&node.X, &node.Y}
+	case *syntax.DictEntry:
+		return []*syntax.Expr{&node.Key, &node.Value}
+	case *syntax.CondExpr:
+		return []*syntax.Expr{&node.Cond, &node.True, &node.False}
+	case *syntax.SliceExpr:
+		return []*syntax.Expr{&node.X, &node.Lo, &node.Hi, &node.Step}
+	case *syntax.ListExpr:
+		return placesOf(node.List)
+	case *syntax.TupleExpr:
+		return placesOf(node.List)
+	case *syntax.CallExpr:
+		return placesOf(node.Args)
+	}
+	return nil
+}
+
+func placesOf(list []syntax.Expr) (places []*syntax.Expr) {
+	for i := range list {
+		places = append(places, &list[i])
+	}
+	return places
 }
 
 // targetsIn returns the nodes that are assigned to, such as the tuple in "a, b = pair".
@@ -52,15 +110,26 @@ func targetsIn(nodes []syntax.Node) map[syntax.Node]bool {
 
 func rewriteNode(node syntax.Node) {
 	switch node := node.(type) {
+	case *syntax.Ident:
+		if isName(node, identityMark+"True", identityMark+"False") {
+			node.Name = strings.TrimPrefix(node.Name, identityMark)
+		}
 	case *syntax.BinaryExpr:
-		if name := operatorHooks[node.Op]; name != "" {
-			node.Op, node.Y = syntax.STAR, hooked(name, node.Y, node.OpPos)
+		if operations[node.Op] != nil && !isExact(node.Op, node.X) && !isExact(node.Op, node.Y) {
+			node.Op, node.Y = syntax.STAR, hooked(operatorHook(node.Op), node.Y, node.OpPos)
 		}
 	case *syntax.AssignStmt:
-		if name := operatorHooks[node.Op]; name != "" {
-			node.Op, node.RHS = syntax.STAR_EQ, hooked(name, node.RHS, node.OpPos)
+		if op, isOurs := assignments[node.Op]; isOurs && !isExact(op, node.RHS) {
+			node.Op, node.RHS = syntax.STAR_EQ, hooked(operatorHook(node.Op), node.RHS, node.OpPos)
 		}
+	case *syntax.ForStmt:
+		node.X = hooked(loopHook, node.X, node.For)
+	case *syntax.ForClause:
+		node.X = hooked(loopHook, node.X, node.For)
+	case *syntax.IndexExpr:
+		node.X = hooked(indexedHook, node.X, node.Lbrack)
 	case *syntax.SliceExpr:
+		node.X = hooked(indexedHook, node.X, node.Lbrack)
 		node.Lo = hooked(boundHook, node.Lo, node.Lbrack)
 		node.Hi = hooked(boundHook, node.Hi, node.Lbrack)
 	case *syntax.TupleExpr:
@@ -68,7 +137,7 @@ func rewriteNode(node syntax.Node) {
 			node.List[i] = hooked(itemHook, item, syntax.Start(item))
 		}
 	case *syntax.DotExpr:
-		if boundedMethods[node.Name.Name] != nil {
+		if methods[node.Name.Name] != nil {
 			node.X = hooked(receiverHook, node.X, node.Dot)
 		}
 	case *syntax.DefStmt:
@@ -83,6 +152,30 @@ func rewriteNode(node syntax.Node) {
 	case *syntax.WhileStmt:
 		markPosition(node)
 	}
+}
+
+// isExact reports whether one operand is enough for Starlark's operator to mean the same as
+// Python's, so that it needs no hook.
+func isExact(op syntax.Token, operand syntax.Expr) bool {
+	switch op {
+	case syntax.EQL, syntax.NEQ:
+		return isName(operand, "None", identityMark+"True", identityMark+"False")
+	case syntax.PLUS, syntax.MINUS, syntax.AMP, syntax.PIPE, syntax.CIRCUMFLEX,
+		syntax.LT, syntax.LE, syntax.GT, syntax.GE:
+		_, isLiteral := operand.(*syntax.Literal)
+		return isLiteral
+	}
+	return false
+}
+
+func canHaveTwinKeys(x syntax.Expr) bool {
+	switch x := x.(type) {
+	case *syntax.DictExpr:
+		return len(x.List) > 1
+	case *syntax.Comprehension:
+		return x.Curly
+	}
+	return false
 }
 
 // hooked returns "hook * x", or nil for nil.

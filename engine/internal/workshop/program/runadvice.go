@@ -8,6 +8,84 @@ var runAdvice = []advice{
 		th:       "โปรแกรมเรียก fail(): {0}",
 	},
 	{
+		reported: `^a bool is compared with its number`,
+		en: "Python takes True for 1 and False for 0, but our Python cannot mix them in a " +
+			"comparison or among keys. Use only one kind, or convert with:",
+		th: "Python ถือว่า True เท่ากับ 1 และ False เท่ากับ 0 แต่ Python ของเรานำมาเทียบกันหรือใช้เป็น key " +
+			"ปนกันไม่ได้ ให้เลือกใช้แบบเดียว หรือแปลงด้วย",
+		example: "int(ok)",
+	},
+	{
+		reported: `^unknown (?:binary op: (?:bool \S+ (?:int|float|bool)|(?:int|float) \S+ bool)|` +
+			`unary op: \S+ bool)$|(?:bool [<>]=? (?:int|float)|(?:int|float) [<>]=? bool) not impl`,
+		en:      `Our Python cannot calculate with True or False. Use "and" and "or", or convert with:`,
+		th:      `Python ของเรานำ True และ False มาคำนวณไม่ได้ ให้ใช้ "and" กับ "or" หรือแปลงด้วย`,
+		example: "int(ok)",
+	},
+	{
+		reported: `^(?:unhandled index operation |invalid slice operand |len: value of type |` +
+			`unknown binary op: (?:\w+ \S+ )?)(dict_\w+|generator|enumerate|zip|reversed)\b`,
+		en:      "A value of type {0} is not a list or a set. Make one of it first:",
+		th:      "ค่าชนิด {0} ไม่ใช่ list หรือ set ให้แปลงก่อน เช่น",
+		example: "list(items)",
+	},
+	{
+		reported: `(\w+) is not a list$`,
+		en:       "A value of type {0} is not a list. Make one of it first:",
+		th:       "ค่าชนิด {0} ไม่ใช่ list ให้แปลงก่อน เช่น",
+		example:  "list(items)",
+	},
+	{
+		reported: `^(?:string|bytes) (?:has no \.(?:elem|codepoint)|value is not iterable)`,
+		en:       "To run over a string or bytes in our Python, write:",
+		th:       "ถ้าจะวน loop บน string หรือ bytes ใน Python ของเรา ให้เขียนว่า",
+		example:  "[text[i] for i in range(len(text))]",
+	},
+	{
+		reported: `^(\w+): unusual character (\S+)`,
+		en:       "In our Python, {0}() cannot handle the character {1}. Replace or leave out that one.",
+		th:       "{0}() ใน Python ของเราใช้กับอักขระ {1} ไม่ได้ ให้เปลี่ยนหรือตัดอักขระนั้นออก",
+	},
+	{
+		reported: `^(\w+): empty string beyond`,
+		en:       "{0}() looks for an empty string, but its start is after its end. Test for that first.",
+		th:       "{0}() กำลังหา string ว่าง แต่ตำแหน่งเริ่มอยู่หลังตำแหน่งจบ ให้ตรวจกรณีนี้ก่อน",
+	},
+	{
+		reported: `^rsplit: separators overlap`,
+		en:       "In our Python, rsplit() cannot handle separators that overlap. Write:",
+		th:       "rsplit() ใน Python ของเราใช้กับตัวคั่นที่ซ้อนทับกันไม่ได้ ให้เขียนว่า",
+		example:  "text.rpartition(separator)",
+	},
+	{
+		reported: `^format: !r of a string`,
+		en:       "In our Python, only an f-string takes !r with a string:",
+		th:       "ใน Python ของเรา ใช้ !r กับ string ได้เฉพาะใน f-string เช่น",
+		example:  `f"{x!r}"`,
+	},
+	{
+		reported: `^the values do not match the template`,
+		en:       "The values after % do not match the string before it. An f-string is simpler:",
+		th:       "ค่าที่อยู่หลัง % ไม่ตรงกับ string ข้างหน้า ใช้ f-string จะง่ายกว่า เช่น",
+		example:  `f"order {x}"`,
+	},
+	{
+		reported: `^bytes: got a string`,
+		en:       "bytes() takes a list of numbers, not a string. For a fixed text, write:",
+		th:       "bytes() รับ list ของตัวเลข ไม่ใช่ string ถ้าเป็นข้อความตายตัวให้เขียนว่า",
+		example:  `b"tea"`,
+	},
+	{
+		reported: `^(\w+): Python refuses these arguments`,
+		en:       "{0}() does not take these arguments in Python. Check their types and names.",
+		th:       "{0}() ใน Python ไม่รับ argument แบบนี้ ให้ตรวจชนิดและชื่อของ argument",
+	},
+	{
+		reported: `^result is not a number`,
+		en:       "This line makes NaN, which our Python does not have. For a missing number, use None.",
+		th:       "บรรทัดนี้ได้ผลเป็น NaN ซึ่ง Python ของเราไม่มี ถ้าจะบอกว่ายังไม่มีค่าให้ใช้ None",
+	},
+	{
 		reported: `^NoneType has no (\.\w+)`,
 		en:       "The value before {0} is None. Test it first:",
 		th:       "ค่าที่อยู่หน้า {0} เป็น None ให้ตรวจก่อนใช้ เช่น",
@@ -34,7 +112,7 @@ var runAdvice = []advice{
 		reported: `^list has no \.reverse `,
 		en:       "A list has no .reverse in our Python. Write:",
 		th:       "list ใน Python ของเราไม่มี .reverse ให้เขียนว่า",
-		example:  "items = reversed(items)",
+		example:  "items = items[::-1]",
 	},
 	{
 		reported: `^list has no \.count `,
@@ -193,8 +271,8 @@ var runAdvice = []advice{
 	},
 	{
 		reported: `^next: not a generator`,
-		en:       "In our Python, next() takes only a generator that is written inside it:",
-		th:       "next() ใน Python ของเรารับเฉพาะ generator ที่เขียนไว้ในวงเล็บของมันเอง เช่น",
+		en:       "next() takes a generator, not a list or another collection. Write:",
+		th:       "next() รับ generator ไม่ใช่ list หรือ collection อื่น ให้เขียนว่า",
 		example:  "next((x for x in items), None)",
 	},
 	{

@@ -155,9 +155,9 @@ var syntaxAdvice = []advice{
 	},
 	{
 		reported: `^got for`,
-		en:       "In our Python, a generator can only be a call's argument. Use square brackets:",
-		th:       "ใน Python ของเรา generator เป็นได้แค่ argument ของ function ให้ใช้วงเล็บเหลี่ยมแทน เช่น",
-		example:  "[x for x in items]",
+		en:       "Put this generator in brackets of its own:",
+		th:       "ให้ใส่วงเล็บครอบ generator นี้แยกต่างหาก เช่น",
+		example:  "(x for x in items)",
 	},
 	{
 		code: `^\s*else\s+if\b`,

@@ -11,36 +11,31 @@ import (
 // each string but an f-string keeps its text.
 //
 //	x is None              x == None
+//	x is True              x == __is__True
 //	f"order {x:02}"        __join__(["order ", __format__((x), "", __join__(["02"])), ""])
-//	sum(x for x in all)    sum([x for x in all])
-//	any(x for x in all)    any(__generator__(lambda __yield__: [__yield__((x )) for x in all]))
+//	sum(x for x in all)    sum(__generator__([x for x in all]))
 func translate(source string, l narration.Language) (string, *Error) {
 	tokens, err := scan(source, l)
 	if err != nil {
 		return "", err
 	}
-	return render(tokens, call{}), nil
+	return render(tokens), nil
 }
 
-// call describes the brackets around some tokens. It is zero unless they hold a call's arguments.
-type call struct {
-	isCall   bool
-	function string // "" unless it is a plain name
-}
-
-// stopsEarly reports whether the function may leave some of its items alone. Python then never
-// computes those, which matters if computing one sends something.
-func (c call) stopsEarly() bool {
-	return c.function == "any" || c.function == "all" || c.function == "next"
-}
+// identityMark tells rewrite that a comparison with True or False was written with "is".
+const identityMark = "__is__"
 
 // render translates the tokens of a program or of a group.
-func render(tokens []token, around call) string {
+func render(tokens []token) string {
 	var out strings.Builder
 	for i, t := range tokens {
 		switch {
+		case isGenerator(t):
+			out.WriteString("(" + generatorMark + "([" + render(t.inner) + "]))")
 		case t.kind == group:
-			out.WriteString(renderGroup(tokens, i, around))
+			out.WriteString(t.text + render(t.inner) + t.closer)
+		case t.isOneOf("True", "False") && isBesideIs(tokens, i):
+			out.WriteString(identityMark + t.text)
 		case t.text == "is" && comparesWithConstant(tokens, i):
 			if tokenAt(tokens, after(tokens, i)).text == "not" {
 				out.WriteString("!=")
@@ -94,35 +89,12 @@ func comparesWithConstant(tokens []token, i int) bool {
 		tokenAt(tokens, before(tokens, i)).isOneOf("None", "True", "False")
 }
 
-func renderGroup(tokens []token, i int, around call) string {
-	t, own := tokens[i], callAt(tokens, i)
-	switch {
-	case isGenerator(t) && own.isCall:
-		return "(" + renderGenerator(t.inner, own.stopsEarly()) + ")"
-	case isGenerator(t) && around.isCall && isWholeArgument(tokens, i):
-		return renderGenerator(t.inner, around.stopsEarly() && before(tokens, i) < 0)
+func isBesideIs(tokens []token, i int) bool {
+	left := before(tokens, i)
+	if tokenAt(tokens, left).text == "not" {
+		left = before(tokens, left)
 	}
-	return t.text + render(t.inner, own) + t.closer
-}
-
-// callAt describes a group.
-func callAt(tokens []token, i int) call {
-	at := before(tokens, i)
-	function := tokenAt(tokens, at)
-	isKeyword := function.isOneOf("and", "elif", "else", "for", "if", "in", "is", "lambda", "not",
-		"or", "return", "while")
-	switch {
-	case tokens[i].text != "(" || isKeyword || (function.kind != word && function.kind != group):
-		return call{}
-	case function.kind == group || tokenAt(tokens, before(tokens, at)).text == ".":
-		return call{isCall: true}
-	}
-	return call{isCall: true, function: function.text}
-}
-
-func isWholeArgument(tokens []token, i int) bool {
-	return tokenAt(tokens, before(tokens, i)).isOneOf("", ",", "=", "*") &&
-		tokenAt(tokens, after(tokens, i)).isOneOf("", ",")
+	return tokenAt(tokens, left).text == "is" || tokenAt(tokens, after(tokens, i)).text == "is"
 }
 
 // indexOfFor returns where a generator's clauses begin, or -1.
@@ -134,13 +106,4 @@ func isGenerator(t token) bool {
 	clauses := indexOfFor(t.inner)
 	return t.text == "(" && t.closer == ")" && before(t.inner, clauses) >= 0 &&
 		!slices.ContainsFunc(t.inner[:clauses], func(t token) bool { return t.text == "," })
-}
-
-func renderGenerator(tokens []token, isLazy bool) string {
-	if !isLazy {
-		return "[" + render(tokens, call{}) + "]"
-	}
-	clauses := indexOfFor(tokens)
-	return generatorName + "(lambda __yield__: [__yield__((" + render(tokens[:clauses], call{}) +
-		")) " + render(tokens[clauses:], call{}) + "])"
 }
