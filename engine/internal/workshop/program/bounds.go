@@ -118,7 +118,8 @@ func multiply(op syntax.Token, x, y starlark.Value) (starlark.Value, error) {
 
 func isTooManyCopies(items, copies starlark.Value) bool {
 	count, _ := starlark.AsFloat(copies) // 0 if it is no number
-	return starlark.Len(items) > 0 && float64(starlark.Len(items))*count > maxLength
+	length := starlark.Len(items)        // -1 if it has none
+	return length >= 0 && (float64(length)*count > maxLength || math.Abs(count) > math.MaxInt64)
 }
 
 // bitsOf returns the length of a number beyond 64 bits, and otherwise 0.

@@ -25,8 +25,9 @@ func TestAHugeValueIsAnErrorAtItsLine(t *testing.T) {
 func TestEachWayToNestTuplesIsBounded(t *testing.T) {
 	var mistakes []mistake
 	for _, deeper := range []string{
-		"(x,)", "tuple([x])", "zip([x])[0]", "enumerate([x])[0]", "{1: x}.items()[0]",
-		"{1: x}.popitem()", "getattr({1: x}, 'popitem')()", "(lambda *all: all)(x)",
+		"(x,)", "tuple([x])", "next(zip([x]))", "next(enumerate([x]))",
+		"list({1: x}.items())[0]", "{1: x}.popitem()",
+		"getattr({1: x}, 'popitem')()", "(lambda *all: all)(x)",
 	} {
 		mistakes = append(mistakes, mistake{"for i in range(200):\n  x = " + deeper, 2, "too deeply"})
 	}
@@ -72,7 +73,7 @@ func TestNothingPrintsADeepValue(t *testing.T) {
 	sources := []string{`f"{x}"`, `f"{x!r:>3}"`, "'%s' % x", "'%r' % (x,)", "'%(k)s' % {'k': x}",
 		"s = '%s'; s %= x", "getattr('{}', 'format')(x)", "sorted([x], key=str)", "{}[x]", "[1][x]",
 		"'{k}'.format(k=x)", "x()", "x.y", "a, b = x", "-x", "x < 1", "print(*x)"}
-	functions := append(builtins.Keys(), starlark.Universe.Keys()...)
+	functions := builtins.Keys()
 	for receiver, value := range map[string]starlark.HasAttrs{
 		"'{}'": starlark.String(""), "b'a'": starlark.Bytes(""), "[1]": new(starlark.List),
 		"{1: 1}": new(starlark.Dict), "set([1])": new(starlark.Set),

@@ -30,8 +30,8 @@ var builtins = starlark.StringDict{
 	"int":       types["int"],
 	"len":       around(universal("len"), length),
 	"list":      types["list"],
-	"max":       universal("max"),
-	"min":       universal("min"),
+	"max":       around(universal("max"), findingExtreme),
+	"min":       around(universal("min"), findingExtreme),
 	"next":      starlark.NewBuiltin("next", next),
 	"ord":       universal("ord"),
 	"print":     around(universal("print"), printing),
@@ -145,40 +145,6 @@ func makingFloat(c invocation) (starlark.Value, error) {
 		return nil, errArguments("float")
 	}
 	return withoutNaN(c.proceed())
-}
-
-func sorting(c invocation) (starlark.Value, error) {
-	if len(c.args) != 1 {
-		return nil, errArguments("sorted")
-	}
-	var key starlark.Callable
-	var isReversed bool
-	err := starlark.UnpackArgs("sorted", nil, c.kwargs, "key??", &key, "reverse?", &isReversed)
-	if err != nil {
-		return nil, err
-	}
-
-	// Sets have only a partial order, so the result would depend on the sorting algorithm.
-	sets := 0
-	keyOf := func(thread *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple,
-		_ []starlark.Tuple) (value starlark.Value, err error) {
-		value = args[0]
-		if key != nil {
-			value, err = starlark.Call(thread, key, args, nil)
-		}
-		if is[*starlark.Set](value) {
-			sets++
-		}
-		if sets > 2 {
-			return nil, errors.New("set < set not implemented") // as Starlark words it
-		}
-		return value, err
-	}
-	c.kwargs = []starlark.Tuple{
-		{starlark.String("key"), starlark.NewBuiltin("key", keyOf)},
-		{starlark.String("reverse"), starlark.Bool(isReversed)},
-	}
-	return c.proceed()
 }
 
 func sum(_ *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple,

@@ -224,7 +224,7 @@ func (p *Program) explainRunError(err error) string {
 	if missing, ok := errors.AsType[*FieldError](err); ok {
 		return p.explainField(missing)
 	}
-	return p.advise(runAdvice, err.Error(), "")
+	return p.advise(slices.Concat(runAdvice, argumentAdvice), err.Error(), "")
 }
 
 // FieldError is what a value of the caller returns for a field or a method that it does not have.

@@ -34,6 +34,25 @@ func expandGenerators(tree *syntax.File) {
 	})
 }
 
+// isolateComprehensions turns each comprehension that has a lambda or a generator into a call.
+// Starlark reuses a comprehension's variables, so a lambda from an earlier run of it would see the
+// values of a later one. In a call, they are new.
+func isolateComprehensions(tree *syntax.File) {
+	isLambda := func(node syntax.Node) bool {
+		_, ok := node.(*syntax.LambdaExpr)
+		return ok
+	}
+	for _, node := range nodesOf(tree) {
+		for _, part := range partsOf(node) {
+			c, isComprehension := (*part).(*syntax.Comprehension)
+			if isComprehension && slices.ContainsFunc(nodesOf(c), isLambda) {
+				function := &syntax.LambdaExpr{Lambda: c.Lbrack, Body: c}
+				*part = &syntax.CallExpr{Fn: function, Lparen: c.Lbrack, Rparen: c.Rbrack}
+			}
+		}
+	}
+}
+
 func isName(x syntax.Node, names ...string) bool {
 	id, isIdent := x.(*syntax.Ident)
 	return isIdent && slices.Contains(names, id.Name)

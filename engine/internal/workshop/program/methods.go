@@ -178,19 +178,33 @@ func addingKeys(c invocation) (starlark.Value, error) {
 	return result, checkKeys(c.Receiver())
 }
 
-// usingOtherSet makes a set of the argument, since Starlark would count a repeated item twice.
+// usingOtherSet makes a set of the argument, since Starlark would count a repeated item twice. Like
+// Python, it reads an iterator only until the result is known.
 func usingOtherSet(c invocation) (starlark.Value, error) {
-	if len(c.args) != 1 {
-		return c.proceed()
-	}
-	other, err := universal("set").CallInternal(c.thread, c.args, nil)
-	if err != nil {
+	var items starlark.Iterable
+	if err := starlark.UnpackPositionalArgs(c.Name(), c.args, c.kwargs, 1, &items); err != nil {
 		return nil, err
 	}
-	if err := checkKeys(c.Receiver(), other); err != nil {
+	own := c.Receiver().(*starlark.Set)
+	var other, common starlark.Set
+	for item := range starlark.Elements(items) {
+		if err := other.Insert(item); err != nil {
+			return nil, err
+		}
+		isCommon, _ := own.Has(item) // it can be hashed
+		if isCommon {
+			_ = common.Insert(item)
+		}
+		hasAll := isCommon && common.Len() == own.Len()
+		if (c.Name() == "issuperset" && !isCommon) ||
+			((c.Name() == "issubset" || c.Name() == "intersection") && hasAll) {
+			break
+		}
+	}
+	if err := checkKeys(own, &other); err != nil {
 		return nil, err
 	}
-	c.args = starlark.Tuple{other}
+	c.args = starlark.Tuple{&other}
 	return c.proceed()
 }
 

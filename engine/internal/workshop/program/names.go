@@ -8,7 +8,7 @@ import (
 	"go.starlark.net/syntax"
 )
 
-// This file finds the names and literals that compile, but do not mean what they do in Python.
+// This file finds the names, literals and calls that compile, but do not mean what they do in Python.
 
 // checkNames takes a compiled program, and returns its first such mistake or nil.
 func (p *Program) checkNames(scope Scope) (mistake *Error) {
@@ -21,6 +21,8 @@ func (p *Program) checkNames(scope Scope) (mistake *Error) {
 			mistake = p.checkName(node, scope)
 		case *syntax.Literal:
 			mistake = p.checkLiteral(node)
+		case *syntax.CallExpr:
+			mistake = p.checkArgumentOrder(node)
 		case *syntax.ForStmt, *syntax.WhileStmt:
 			mistake = p.checkReplacedInLoop(node)
 		}
@@ -63,6 +65,28 @@ func (p *Program) checkLiteral(literal *syntax.Literal) *Error {
 	return &Error{Line: int(literal.TokenPos.Line), Message: p.Say(
 		`Bytes may have only ASCII characters, and no \u. Write each other byte as a number: {0}`,
 		`bytes มีได้เฉพาะอักขระ ASCII และใช้ \u ไม่ได้ ให้เขียน byte อื่นเป็นตัวเลข เช่น {0}`, `b"\xe0"`)}
+}
+
+// checkArgumentOrder finds a named argument that is calculated before a *args. Python calculates it
+// afterwards.
+func (p *Program) checkArgumentOrder(call *syntax.CallExpr) *Error {
+	hasCalculated := false
+	for _, argument := range call.Args {
+		if named, ok := argument.(*syntax.BinaryExpr); ok && named.Op == syntax.EQ {
+			switch named.Y.(type) {
+			case *syntax.Ident, *syntax.Literal, *syntax.LambdaExpr:
+			default:
+				hasCalculated = true
+			}
+		}
+		if star, ok := argument.(*syntax.UnaryExpr); ok && star.Op == syntax.STAR && hasCalculated {
+			return &Error{Line: int(star.OpPos.Line), Message: p.Say(
+				"In a call with *, our Python cannot calculate a named argument. "+
+					"Put its value in a variable first.",
+				"Python ของเราคำนวณ argument แบบระบุชื่อในคำสั่งที่มี * ไม่ได้ ให้เก็บค่านั้นไว้ในตัวแปรก่อน")}
+		}
+	}
+	return nil
 }
 
 // checkReplacedInLoop finds a loop at the top level that uses a built-in name, and later assigns to

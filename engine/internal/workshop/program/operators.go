@@ -14,7 +14,7 @@ type operation func(op syntax.Token, x, y starlark.Value) (starlark.Value, error
 
 // operations has each binary operator that can differ from Starlark's.
 var operations = map[syntax.Token]operation{
-	syntax.PLUS: arithmetic, syntax.STAR: multiply, syntax.LTLT: shiftLeft,
+	syntax.PLUS: add, syntax.STAR: multiply, syntax.LTLT: shiftLeft,
 	syntax.SLASH: divide, syntax.SLASHSLASH: floorDivide, syntax.PERCENT: modulo,
 	syntax.MINUS: combine, syntax.AMP: combine, syntax.PIPE: combine, syntax.CIRCUMFLEX: combine,
 	syntax.EQL: testEquality, syntax.NEQ: testEquality,
@@ -42,6 +42,12 @@ func withoutNaN(v starlark.Value, err error) (starlark.Value, error) {
 
 func arithmetic(op syntax.Token, x, y starlark.Value) (starlark.Value, error) {
 	return withoutNaN(starlark.Binary(op, x, y))
+}
+
+// add takes a dict's view for a list. That is the one operation that we allow and Python refuses,
+// because saved programs have it, as in "busy.values() + waiting".
+func add(op syntax.Token, x, y starlark.Value) (starlark.Value, error) {
+	return arithmetic(op, listIfView(x), listIfView(y))
 }
 
 // divide rounds only the quotient of two whole numbers, and not the numbers themselves.

@@ -2,8 +2,10 @@
 // knows Python. It knows nothing of Kafka: the caller supplies the objects that a program calls.
 //
 // A program means what it means in Python, or stops with an error at its line. A source is decoded,
-// translated into Starlark's syntax, parsed, and then rewritten with hooks. The hooks, and the guards
-// around built-in functions and methods, enforce that rule and bounds.go.
+// translated into Starlark's syntax, parsed, and then rewritten with hooks. The hooks, and the
+// guards around built-in functions and methods, enforce that rule and the limits of bounds.go.
+//
+// Whatever a program may use needs a line in testdata/snippets.txt, which a test runs in python3.
 package program
 
 import (
@@ -92,7 +94,8 @@ func (p *Program) compile(translated string, scope Scope) (err error) {
 		return mistake
 	}
 	expandGenerators(p.tree)
-	if mistake := p.checkNesting(); mistake != nil { // each generator has become a function
+	isolateComprehensions(p.tree)
+	if mistake := p.checkNesting(); mistake != nil { // both have added functions
 		return mistake
 	}
 	rewrite(p.tree)

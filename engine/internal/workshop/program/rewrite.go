@@ -8,11 +8,7 @@ import (
 
 // rewrite adds the hooks to a program before it is compiled.
 func rewrite(tree *syntax.File) {
-	var nodes []syntax.Node // without those that are added
-	syntax.Walk(tree, func(node syntax.Node) bool {
-		nodes = append(nodes, node)
-		return true
-	})
+	nodes := nodesOf(tree) // without those that are added
 	targets := targetsIn(nodes)
 	for _, node := range nodes {
 		for _, part := range partsOf(node) {
@@ -24,6 +20,17 @@ func rewrite(tree *syntax.File) {
 			rewriteNode(node)
 		}
 	}
+}
+
+// nodesOf returns each node before its children.
+func nodesOf(tree syntax.Node) (nodes []syntax.Node) {
+	syntax.Walk(tree, func(node syntax.Node) bool {
+		if node != nil {
+			nodes = append(nodes, node)
+		}
+		return true
+	})
+	return nodes
 }
 
 // partsOf returns the places of the expressions that a node evaluates. Some may hold nil.
@@ -70,7 +77,7 @@ func partsOf(node syntax.Node) []*syntax.Expr {
 	case *syntax.TupleExpr:
 		return placesOf(node.List)
 	case *syntax.CallExpr:
-		return placesOf(node.Args)
+		return append(placesOf(node.Args), &node.Fn)
 	}
 	return nil
 }

@@ -36,10 +36,11 @@ var runAdvice = []advice{
 		example:  "list(items)",
 	},
 	{
-		reported: `^(?:string|bytes) (?:has no \.(?:elem|codepoint)|value is not iterable)`,
-		en:       "To run over a string or bytes in our Python, write:",
-		th:       "ถ้าจะวน loop บน string หรือ bytes ใน Python ของเรา ให้เขียนว่า",
-		example:  "[text[i] for i in range(len(text))]",
+		reported: `(?:string|bytes)(?: has no \.(?:elem|codepoint)| value is not iterable|` +
+			`, want iterable)|iterable(?:, not|:) (?:string|bytes)$`,
+		en:      "To run over a string or bytes in our Python, write:",
+		th:      "ถ้าจะวน loop บน string หรือ bytes ใน Python ของเรา ให้เขียนว่า",
+		example: "[text[i] for i in range(len(text))]",
 	},
 	{
 		reported: `^(\w+): unusual character (\S+)`,
@@ -145,6 +146,11 @@ var runAdvice = []advice{
 		en:       `The dict has no key {0}. Test for it with "in", or write:`,
 		th:       `dict นี้ไม่มี key {0} ให้ตรวจด้วย "in" ก่อน หรือเขียนว่า`,
 		example:  "items.get(key, default)",
+	},
+	{
+		reported: `^duplicate key: (.*)`,
+		en:       "This dict has the key {0} twice. Leave out the first.",
+		th:       "dict นี้มี key {0} ซ้ำสองครั้ง ให้ตัดตัวแรกออก",
 	},
 	{
 		reported: `^(\w+): (?:missing key|element not found|value not in list)`,

@@ -252,6 +252,12 @@ var syntaxAdvice = []advice{
 // resolveAdvice explains the errors in a program that parses, apart from undefined names.
 var resolveAdvice = []advice{
 	{
+		reported: `^keyword argument may not follow \*args`,
+		en:       "In our Python, a named argument comes before the one with *:",
+		th:       "ใน Python ของเรา argument แบบระบุชื่อต้องอยู่ก่อนตัวที่มี * เช่น",
+		example:  `print(sep=",", *items)`,
+	},
+	{
 		reported: `^(\w+) not in a loop`,
 		en:       `"{0}" works only inside a loop.`,
 		th:       `"{0}" ใช้ได้เฉพาะใน loop`,

@@ -12,7 +12,7 @@ import (
 	"kaenlog/engine/internal/text/narration"
 )
 
-// Each value is what Python prints, apart from its single quotes around a string's repr.
+// Each value is what Python prints, as TestExpectedOutputsArePythons_CI confirms.
 var everydayPython = map[string]string{
 	"None is None, n is None, n is not None, None is not n":   "True False True True",
 	"1 is True, 0 is False, (n > 1) is True, n is not False":  "False False True True",
@@ -24,7 +24,7 @@ var everydayPython = map[string]string{
 	`f"{row["id"]} {row['id'] != 1} { {1: 2}[1] }"`:           "3 True 2",
 	`f"""a "{n}" b""", f'\'{n}\\', rf"\d\{n}\"", f"\x41{n}"`:  `a "17" b '17\ \d\17\" A17`,
 	"f'''{n}\n  {n +\n1}'''":                                  "17\n  18",
-	`f"{n=} {s = } {n=:>3} {s!r} {n!s:>3}"`:                   `n=17 s = "tea" n= 17 "tea"  17`,
+	`f"{n=} {s = } {n=:>3} {s!r} {n!s:>3}"`:                   "n=17 s = 'tea' n= 17 'tea'  17",
 	`f"{n:05d} {-n:05} {n:+} {1234567:,}"`:                    "00017 -0017 +17 1,234,567",
 	`f"{n:#x} {n:08b} {n + 10:X}"`:                            "0x11 00010001 1B",
 	`f"{n / 3:.2f} {n:.1f} {0.25:.0%} {1234.5:,.1f}"`:         "5.67 17.0 25% 1,234.5",
@@ -96,7 +96,7 @@ func expression(t *rapid.T, depth int, kept *[]string) (python, starlark string)
 		*kept = append(*kept, comment)
 		return "(" + p + " is " + comment + "not\u00A0None)", "(" + s + " != None)"
 	case 3:
-		return "(" + p + " is True)", "(" + s + " == True)"
+		return "(" + p + " is True)", "(repr(" + s + ") == 'True')"
 	case 4:
 		return `f"""<{ ` + p + `}>"""`, `("<" + str(` + s + `) + ">")`
 	case 5:

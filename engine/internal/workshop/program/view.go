@@ -2,6 +2,7 @@ package program
 
 import (
 	"errors"
+	"slices"
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
@@ -19,6 +20,13 @@ func makingView(c invocation) (starlark.Value, error) {
 		return nil, err
 	}
 	return &view{part: c.Name(), dict: c.Receiver().(*starlark.Dict), thread: c.thread}, nil
+}
+
+func listIfView(v starlark.Value) starlark.Value {
+	if w, isView := v.(*view); isView {
+		return starlark.NewList(slices.Collect(starlark.Elements(w)))
+	}
+	return v
 }
 
 func (w *view) String() string        { return w.Type() + "(…)" }
@@ -51,6 +59,7 @@ func (w *view) CompareSameType(op syntax.Token, other starlark.Value, depth int)
 	if op != syntax.EQL && op != syntax.NEQ {
 		return false, errors.New(w.Type() + " is not a list")
 	}
-	isEqual := w == other || (isSetLike(w) && isEqualInPython(w, other, depth))
+	areSetLike := isSetLike(w) && isSetLike(other)
+	isEqual := w == other || (areSetLike && isEqualInPython(w, other, depth))
 	return isEqual == (op == syntax.EQL), nil
 }

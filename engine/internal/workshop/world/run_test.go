@@ -113,7 +113,7 @@ func TestWhatAProgramSees(t *testing.T) {
 
 		{"the database stores and returns copies", app,
 			"v = {1: ([], set())}\ndb.put('t', 1, v)\nv[1][0].append(1)\ndb.get('t', 1)[1][1].add(2)\n" +
-				"db.values('t')[0].clear()\nprint(db.get('t', 1))", nil, "{1: ([], set([]))}"},
+				"db.values('t')[0].clear()\nprint(db.get('t', 1))", nil, "{1: ([], set())}"},
 		{"values keep the order of insertion", app,
 			"[db.add('t', k, k) for k in (3, 1, 2, 3)]\ndb.delete('t', 1)\ndb.put('t', 1, 0)\n" +
 				"print(db.values('t'))", nil, "[6, 2, 0]"},
