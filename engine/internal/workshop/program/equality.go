@@ -2,6 +2,7 @@ package program
 
 import (
 	"errors"
+	"slices"
 
 	"go.starlark.net/starlark"
 )
@@ -155,10 +156,19 @@ func checkKey(table starlark.Iterable, key starlark.Value) error {
 	if isFound, err := hasKey(table, key); isFound || err != nil {
 		return err
 	}
-	if findInPython(table, key, starlark.CompareLimit) != nil {
-		return errTwins
+	keyHasBool := hasBool(key)
+	for other := range starlark.Elements(table) {
+		if (keyHasBool || hasBool(other)) && isEqualInPython(other, key, starlark.CompareLimit) {
+			return errTwins
+		}
 	}
 	return nil
+}
+
+// hasBool is true of at least one of two keys that are twins.
+func hasBool(key starlark.Value) bool {
+	tuple, _ := key.(starlark.Tuple)
+	return is[starlark.Bool](key) || slices.ContainsFunc(tuple, hasBool)
 }
 
 // checkKeys returns errTwins if there are twins among all the keys of some dicts or sets.

@@ -76,7 +76,8 @@ func expandClauses(c *syntax.Comprehension, clauses []syntax.Node) *syntax.CallE
 		}
 		step.Clauses = append(step.Clauses, clause)
 	}
-	function := &syntax.LambdaExpr{Lambda: loop.For, Params: []syntax.Expr{name(itemName)}, Body: step}
+	params := []syntax.Expr{name(itemName)}
+	function := &syntax.LambdaExpr{Lambda: loop.For, Params: params, Body: step}
 	return &syntax.CallExpr{Fn: name(generatorName), Lparen: loop.For, Rparen: c.Rbrack,
 		Args: []syntax.Expr{loop.X, function, name(isNested)}}
 }

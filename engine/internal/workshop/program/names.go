@@ -8,7 +8,7 @@ import (
 	"go.starlark.net/syntax"
 )
 
-// This file finds the names, literals and calls that compile, but do not mean what they do in Python.
+// This file finds the names, literals and calls that compile, but mean something else in Python.
 
 // checkNames takes a compiled program, and returns its first such mistake or nil.
 func (p *Program) checkNames(scope Scope) (mistake *Error) {

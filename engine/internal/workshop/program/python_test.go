@@ -51,7 +51,8 @@ func outcomeHere(source string) (printed, reported string, stop func() *Error) {
 		return starlark.None, nil
 	}
 	objects := starlark.StringDict{"show": starlark.NewBuiltin("show", show)}
-	thread := &starlark.Thread{Print: func(_ *starlark.Thread, text string) { printed += text + "\n" }}
+	thread := new(starlark.Thread)
+	thread.Print = func(_ *starlark.Thread, text string) { printed += text + "\n" }
 	if err := p.execute(thread, objects); err != nil {
 		return "", err.Error(), func() *Error { return p.Run(thread, objects) }
 	}

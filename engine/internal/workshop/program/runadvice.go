@@ -44,12 +44,12 @@ var runAdvice = []advice{
 	},
 	{
 		reported: `^(\w+): unusual character (\S+)`,
-		en:       "In our Python, {0}() cannot handle the character {1}. Replace or leave out that one.",
+		en:       "In our Python, {0}() cannot handle the character {1}. Replace it first.",
 		th:       "{0}() ใน Python ของเราใช้กับอักขระ {1} ไม่ได้ ให้เปลี่ยนหรือตัดอักขระนั้นออก",
 	},
 	{
 		reported: `^(\w+): empty string beyond`,
-		en:       "{0}() looks for an empty string, but its start is after its end. Test for that first.",
+		en:       "{0}() looks for an empty string, but starts after its end. Test for that first.",
 		th:       "{0}() กำลังหา string ว่าง แต่ตำแหน่งเริ่มอยู่หลังตำแหน่งจบ ให้ตรวจกรณีนี้ก่อน",
 	},
 	{
