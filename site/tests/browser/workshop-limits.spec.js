@@ -19,6 +19,11 @@ const PROGRAMS = {
   "a deep dict in an f-string": [nested(9000, "{1: x}", 'f"{x}"'), "fails", "nested too deeply"],
   "a deep key": [nested(9000, "(x,)", "{x: 1}"), "fails", "nested too deeply"],
   "a deep argument": [nested(9000, "[x]", "log.append(x)"), "fails", "but got list"],
+  "a deep generator": [
+    nested(1000, "(y for y in x or [1])", "list(x)"),
+    "fails",
+    "nested too deeply",
+  ],
   "a huge list": ["x = [0] * 150000000", "fails", "too large"],
   "a long sum": [`x = 1${"+1".repeat(7000)}`, "invalid", "nested too deeply"],
   "many signs": [`x = ${"-".repeat(16_000)}1`, "invalid", "nested too deeply"],

@@ -35,6 +35,17 @@ func TestEachWayToNestTuplesIsBounded(t *testing.T) {
 	checkMistakes(t, true, append(mistakes, mistake{function, 1, "too deeply"}))
 }
 
+func TestEachWayToNestIteratorsIsBounded(t *testing.T) {
+	var mistakes []mistake
+	for _, deeper := range []string{
+		"(y for y in x)", "(z for y in x for z in [y])", "zip(x)", "enumerate(x)",
+	} {
+		source := "for i in range(300):\n  x = " + deeper + "\nlist(x)"
+		mistakes = append(mistakes, mistake{source, 3, "too deeply"})
+	}
+	checkMistakes(t, true, mistakes)
+}
+
 func TestEachWayToNestCodeIsBounded(t *testing.T) {
 	var mistakes []mistake
 	for _, line := range []string{

@@ -158,7 +158,9 @@ func isOperation(statement string) bool {
 
 // acceptedCalls returns a pattern for a snippet of each built-in function and method.
 func acceptedCalls() (patterns []string) {
-	for _, name := range slices.Concat(builtins.Keys(), starlark.Universe.Keys()) {
+	names := slices.Concat(builtins.Keys(), starlark.Universe.Keys())
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
 		_, mistake := Compile([]byte(name), Scope{}, narration.Language{})
 		isConstant := slices.Contains([]string{"None", "True", "False"}, name)
 		if mistake == nil && !isConstant && name != "fail" { // Python has no fail
