@@ -1,17 +1,19 @@
 // kaen-log check: verifies the scripts and lessons in an author's files.
 
-import { existsSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import { normalize, resolve } from "node:path";
 import { parseArgs } from "node:util";
 
 import { checkElement } from "./elements.js";
-import { CHECKED, LESSON_TAG, decodeText, filesIn, readBytes, reasonOf } from "./files.js";
+import {
+  CHECKED, LESSON_TAG, decodeText, filesIn, isFolder, readBytes, reasonOf, taggedFileBehind,
+} from "./files.js";
 import { formatOf } from "./formats.js";
 import { unclosed, unknownTag } from "./markup.js";
 import { mdxErrors, mdxPitfalls, nestedParagraphs } from "./mdx.js";
 import { findLessons, lineAt } from "./page.js";
 import {
-  jsxPitfalls, markdownPitfalls, mkDocsPitfalls, pandocPitfalls, vuePitfalls,
+  jsxPitfalls, markdownPitfalls, mkDocsPitfalls, pandocPitfalls, strayTags, vuePitfalls,
 } from "./pitfalls.js";
 import { updateQuotes } from "./quote-update.js";
 import { checkQuotes } from "./quotes.js";
@@ -42,7 +44,7 @@ MDX, HTML or JSX each <klog-quote>, <klog-playground>, <klog-demo> and fenced kl
 may be folders.
 
   --strict        fail on a warning too
-  --update        rewrite stale quotes in Markdown and plain HTML with the lines that are printed
+  --update        correct the numbers in stale quotes, and fill empty ones with the output
   --root DIR      the folder that is served at the base URL, for a src, expected or poster that
                   begins with /
   --base-url URL  where the site is served, such as /course/ (default /)
@@ -74,13 +76,13 @@ export async function check(engine, args) {
   const context = { engine, report, site, parts: new Set(), runs: new Map(), updates: !!update };
   const isScript = (/** @type {string} */ file) => /\.klog$/i.test(file);
   for (const file of [...files.filter((each) => !isScript(each)), ...files.filter(isScript)]) {
-    report.isLenient = !named.has(file) && formatOf(file).isExtra;
     try {
-      if (!named.has(file) && !CHECKED.test(file)) noteUnread(report, file);
+      if (isFolder(file)) warnOfLink(report, file, files);
+      else if (!named.has(file) && !CHECKED.test(file)) warnOfUnknownKind(report, file);
       else if (!isScript(file)) await checkPage(context, file);
       else if (!context.parts.has(resolve(file))) await checkScriptFile(context, file);
     } catch (error) {
-      report.flaw({ file, line: 1 }, `cannot be checked: ${reasonOf(error)}`);
+      report.error({ file, line: 1 }, `cannot be checked: ${reasonOf(error)}`);
     }
   }
   const summary = report.summary();
@@ -128,10 +130,19 @@ function basePathOf(url) {
   throw new Error(`invalid --base-url "${url}": use a path such as /course/, or an https URL`);
 }
 
+/** @type {(report: Report, link: string, files: string[]) => void} */
+function warnOfLink(report, link, files) {
+  const checked = files.filter((file) => existsSync(file) && !isFolder(file));
+  const file = taggedFileBehind(link, new Set(checked.map((each) => realpathSync(each))));
+  if (!file) return;
+  report.warn({ file, line: 1 },
+    `not checked, because ${link} is a link to a folder: name that folder too`);
+}
+
 /** @type {(report: Report, file: string) => void} */
-function noteUnread(report, file) {
+function warnOfUnknownKind(report, file) {
   const text = decodeText(readBytes(file));
-  report.note({ file, line: lineAt(text, text.search(LESSON_TAG)) }, "not checked, because this " +
+  report.warn({ file, line: lineAt(text, text.search(LESSON_TAG)) }, "not checked, because this " +
     "kind of file is unknown: check the built page, or name the file to have it read as HTML");
 }
 
@@ -166,21 +177,22 @@ async function checkPage(context, file) {
   }
   for (const { offset, message } of unknown.map(unknownTag)) report.error(at(offset), message);
   for (const offset of quoted) report.note(at(offset), "not checked, because it is in a string");
+  for (const { offset, message } of strayTags(text, lessons.structure)) {
+    report.warn(at(offset), message);
+  }
   if (format.isMDX) {
     for (const { offset, message } of mdxErrors(page, [...elements, ...quotes], scriptTags)) {
       report.error(at(offset), message);
     }
   }
-  const { isLenient } = report;
   for (const element of elements) {
-    report.isLenient = isLenient || Boolean(element.isFenced) && !format.isExtra;
     const { props: { id }, places, start, end } = element;
     const first = elements.find(({ props }) => props.id === id) ?? element;
     if (id && first !== element && !/\{[{%]/.test(id)) {
-      report[first.isFenced ? "note" : "warn"](at(places.id ?? start),
+      report.warn(at(places.id ?? start),
         `line ${at(first.start).line} has id="${id}" too: give each element its own`);
     }
-    for (const { offset, message } of unclosed(element, format)) report.flaw(at(offset), message);
+    for (const { offset, message } of unclosed(element, format)) report.error(at(offset), message);
     if (text.slice(start, end).includes("\ufffd")) {
       report.error(at(text.indexOf("\ufffd", start)), "this is not UTF-8: save the file as UTF-8");
     }

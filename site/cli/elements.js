@@ -52,12 +52,13 @@ export async function checkElement(context, page, element) {
   const unknown = whyUnknown(element);
   if (unknown) return report.warn(at(element.start), `not checked, because ${unknown}`);
 
-  for (const { offset, message } of markupErrors(element)) report.flaw(at(offset), message);
+  for (const { offset, message } of markupErrors(element)) report.error(at(offset), message);
   for (const { offset, message } of markupWarnings(element)) report.warn(at(offset), message);
   const poster = element.props.poster?.trim();
   if (poster && !REMOTE.test(poster) && !element.templated.includes("poster") &&
     !fileAt(poster, page.file, context.site)) {
-    report.flaw(at(element.places.poster ?? element.start), noFile("poster", poster, context.site));
+    report.error(at(element.places.poster ?? element.start),
+      noFile("poster", poster, context.site));
   }
 
   const isDemo = element.tag === "klog-demo";
@@ -80,9 +81,7 @@ export async function checkElement(context, page, element) {
     const { message, field = "" } = /** @type {Error & { field?: string }} */ (error);
     const step = descendants(element)
       .find(({ props }) => props.slot === "step" && field === "data-run" && !props[field]?.trim());
-    // A URL is relative to the built page, which may be elsewhere.
-    report[field === "src" || field === "expected" ? "flaw" : "error"](
-      at(step?.start ?? element.places[attributeOf(field)] ?? element.start), message);
+    report.error(at(step?.start ?? element.places[attributeOf(field)] ?? element.start), message);
   }
 }
 
@@ -250,7 +249,7 @@ async function checkLesson(context, places, expectedFile) {
       : places.of(part, parts[part], line);
     const advice = part === "goal" && (await suggestion(engine, goal, line) ||
       !await hasExpect(engine, goal) && "the goal checks nothing: add an expect line");
-    report[!advice && TOO_EASY.test(message) ? "flaw" : "error"](place, advice || message);
+    report.error(place, advice || message);
   }
   if (problems.every(({ message }) => TOO_EASY.test(message))) {
     await checkButtons(context, source, places);

@@ -1,21 +1,13 @@
 // Runs the package's wasm module on the current thread.
 
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { makeGo } from "virtual:wasm-exec";
 
 import { createGoRuntime } from "../runtime/go-runtime.js";
+import { readExport } from "./files.js";
 import { ProgressLine } from "./progress-line.js";
 
 /** @import { Caller } from "../runtime/calls.js" */
 /** @import { Runtime } from "../runtime/go-runtime.js" */
-
-/**
- * Reads a file that the package exports.
- * @param {string} name
- */
-export const readExport = (name) =>
-  readFileSync(createRequire(import.meta.url).resolve(`kaen-log/${name}`));
 
 /**
  * Returns an engine that compiles the module at its first call.

@@ -1,6 +1,9 @@
 // Finds and reads an author's files.
 
-import { closeSync, existsSync, openSync, readSync, readdirSync, statSync } from "node:fs";
+import {
+  closeSync, existsSync, openSync, readFileSync, readSync, readdirSync, realpathSync, statSync,
+} from "node:fs";
+import { createRequire } from "node:module";
 import { basename, dirname, join, relative, resolve } from "node:path";
 
 /**
@@ -40,6 +43,13 @@ export function readBytes(path, enough = MAX_BYTES) {
 }
 
 /**
+ * Reads a file that the package exports.
+ * @param {string} name
+ */
+export const readExport = (name) =>
+  readFileSync(createRequire(import.meta.url).resolve(`kaen-log/${name}`));
+
+/**
  * A pipe that a parent process has made non-blocking has no data until its writer is ready.
  * @param {number} file
  * @param {Buffer} chunk
@@ -65,8 +75,9 @@ export const reasonOf = (error) =>
   /** @type {Error} */ (error).message.replace(/^[A-Z]+: ([^,]*),.*/s, "$1");
 
 /**
- * Returns a file itself, or the files in a folder that are CHECKED or have a lesson's tag. It skips
- * node_modules, names that begin with a dot, and links to folders.
+ * Returns a file itself, or what a folder has to check: the files that are CHECKED or have a
+ * lesson's tag, and its links to folders, which it does not follow. It skips node_modules, and
+ * names that begin with a dot.
  * @param {string} path
  * @returns {string[]}
  */
@@ -76,7 +87,29 @@ export function filesIn(path) {
     .filter(({ name }) => !name.startsWith(".") && name !== "node_modules")
     .sort((a, b) => a.name < b.name ? -1 : 1)
     .flatMap((entry) => entry.isDirectory() ? filesIn(join(path, entry.name))
-      : [join(path, entry.name)].filter((file) => CHECKED.test(file) || hasLessonTag(file)));
+      : [join(path, entry.name)]
+        .filter((file) => CHECKED.test(file) || isFolder(file) || hasLessonTag(file)));
+}
+
+/** @param {string} path */
+export const isFolder = (path) => existsSync(path) && statSync(path).isDirectory();
+
+/**
+ * Returns a file with a lesson's tag that only a link to a folder leads to, if there is one.
+ * @param {string} link
+ * @param {Set<string>} seen the real paths of the checked files. It gains each visited folder
+ * @returns {string | undefined}
+ */
+export function taggedFileBehind(link, seen) {
+  const folder = realpathSync(link);
+  if (seen.has(folder) || existsSync(join(folder, "klog-demo.js"))) return undefined;
+  seen.add(folder);
+  for (const file of filesIn(link)) {
+    const found = isFolder(file) ? taggedFileBehind(file, seen)
+      : hasLessonTag(file) && !seen.has(realpathSync(file)) && file;
+    if (found) return found;
+  }
+  return undefined;
 }
 
 /**

@@ -23,7 +23,5 @@ export function formatOf(file) {
     hasExpressions: is("jsx|tsx|astro|svelte|mdx"),
     isJSX: is("jsx|tsx"),
     isSvelte: is("svelte"),
-    /** not a format that released versions look for in a folder: see Report.isLenient */
-    isExtra: is("qmd|rmd|rst|jsx|tsx|astro|svelte"),
   };
 }

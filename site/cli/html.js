@@ -18,7 +18,6 @@ import { LITERAL, joinLines, literalOf } from "./jsx.js";
  *   text does. Braces that are written as character references do not count
  * @property {boolean} [isComputed] an expression or a component is among its children
  * @property {boolean} [isRaw] it is in a raw block, which Markdown leaves alone
- * @property {boolean} [isFenced] it is in a fence that is no code
  */
 
 export const VOID = new Set(["area", "br", "col", "embed", "hr", "img", "input", "link", "meta",

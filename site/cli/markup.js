@@ -1,6 +1,6 @@
 // Checks the names and fixed values in an element's markup, against the package's manifest.
 
-import { readExport } from "./engine.js";
+import { readExport } from "./files.js";
 import { descendants } from "./html.js";
 
 /** @import { Format } from "./formats.js" */

@@ -2,28 +2,23 @@
 
 import { LESSON_TAG } from "./files.js";
 import { RAW, descendants, openingTag, parseElement, readRaw } from "./html.js";
+import { contains } from "./lines.js";
+import { readMarkdown } from "./markdown.js";
 import { isUnknownTag } from "./markup.js";
+import { readRST } from "./rst.js";
+import { emptyStructure } from "./structure.js";
 
 /** @import { Format } from "./formats.js" */
 /** @import { Node } from "./html.js" */
+/** @import { Span } from "./lines.js" */
+/** @import { Structure } from "./structure.js" */
 /** @typedef {{ script: string, start: number }} Fence */
-/**
- * A fence of any language.
- * @typedef {object} CodeFence
- * @property {number} start the offset of its opening line
- * @property {number} bodyStart
- * @property {number} bodyEnd
- * @property {number} end the offset after its closing line
- * @property {string} margin what stands before it in a list or a quotation
- * @property {string} info
- * @property {boolean} isCode false if it holds HTML or more Markdown
- */
 /**
  * @typedef {object} Lessons
  * @property {Node[]} elements the playgrounds and the demos
  * @property {Node[]} quotes
- * @property {CodeFence[]} codeFences
- * @property {{ start: number, end: number }[]} codeSpans
+ * @property {Structure} structure
+ * @property {Span[]} escaped code spans and escapes, in which a tag is text
  * @property {Node[]} unknown
  * @property {Fence[]} fences those with a script
  * @property {number[]} quoted the offsets of tags in JavaScript's strings
@@ -32,75 +27,90 @@ import { isUnknownTag } from "./markup.js";
  */
 
 const COMMENT_OR_TAG = String.raw`<!--[^]*?(?:-->|(?![^]))|(?<tag><[a-z][\w-]*(?=[\s/>]))`;
-/** A fence may be in a list or a quotation. A code span ends within its paragraph. */
+/** A code span ends within its paragraph. */
 const MARKDOWN = [
-  String.raw`^(?<margin>[ \t>]*(?:(?:[-*+]|\d+[.)]) +)?)` +
-    "(?<fence>`{3,}(?=[^`\\n]*$)|~{3,}|:{3,}(?= *\\{raw\\}))(?<info>.*)",
-  "(?<ticks>`+)(?!`)(?:(?!\\n[ \\t]*(?:\\n|```))[^])*?(?<!`)\\k<ticks>(?!`)", "`+", String.raw`\\.`,
+  "(?<escaped>(?<ticks>`+)(?!`)(?:(?!\\n[ \\t]*\\n)[^])*?(?<!`)\\k<ticks>(?!`)|\\\\.)", "`+",
   String.raw`\{/\*[^]*?\*/\}`, String.raw`(?<![^])---\n[^]*?\n---$`, COMMENT_OR_TAG,
 ].join("|");
 /** An apostrophe in JSX's text begins no string, and a URL no comment. */
 const JAVASCRIPT = [String.raw`(?<![\w/*])/\*[^]*?\*/|(?<!\S)//.*`,
   String.raw`(?<string>(?<![\w>])(?<quote>["'])(?:\\.|[^\\\n])*?\k<quote>|` +
     "`(?:\\\\[^]|[^\\\\`])*`)", COMMENT_OR_TAG].join("|");
-const RST = String.raw`^(?<margin> *)\.\. +raw:: +html *(?<block>(?:\n\s*?^\k<margin>[ \t].*)*)`;
-/** The fences of MyST and Pandoc that hold HTML, and MyST's that hold more Markdown. */
-const RAW_FENCE = /^\s*(\{raw\}\s+html\b|\{\s*=(html\d?|revealjs)\s*\})/i;
-const DIRECTIVE = new RegExp(String.raw`^\s*\{(admonition|attention|caution|danger|error|hint|` +
-  String.raw`important|note|seealso|tip|warning|dropdown|toggle|card|margin|sidebar|topic|only|` +
-  String.raw`container|div|exercise|solution|(tab|grid)(-[\w-]+|s)?)\}`);
 
 /**
- * Tags in comments, scripts and Markdown's code are not lessons.
+ * Tags in comments, scripts and fences are not lessons. One in an indented block of Markdown is
+ * found, because its author has probably indented it by mistake.
  * @param {string} text with \n at the end of each line
  * @param {Partial<Format>} format
- * @param {number} [from] the offset to begin at
  * @returns {Lessons}
  */
-export function findLessons(text, format, from = 0) {
-  const { isMarkdown } = format;
+export function findLessons(text, format) {
+  const structure = structureOf(text, format);
+  const { codeBlocks, rawBlocks, prose } = structure;
   /** @type {Lessons} */
-  const page = { elements: [], quotes: [], codeFences: [], codeSpans: [], unknown: [], fences: [],
+  const page = { elements: [], quotes: [], structure, escaped: [], unknown: [], fences: [],
     quoted: [], scriptTags: [], lang: undefined };
-  /** @type {(start: number, body: string, marks: Pick<Node, "isRaw" | "isFenced">) => void} */
-  const enter = (start, body, marks) => {
-    const inner = findLessons(text.slice(0, start) + body, { isMarkdown: !marks.isRaw }, start);
-    page.elements.push(...inner.elements.map((element) => ({ ...element, ...marks })));
-    page.quotes.push(...inner.quotes);
-    page.codeFences.push(...inner.codeFences);
-    page.codeSpans.push(...inner.codeSpans);
-    page.unknown.push(...inner.unknown);
-    page.fences.push(...inner.fences);
-  };
-  const next = new RegExp(isMarkdown ? MARKDOWN : format.isRST ? RST
-    : format.isComponent ? JAVASCRIPT : COMMENT_OR_TAG, "gim");
+
+  if (!format.isRST) {
+    const code = codeBlocks.filter((block) => block.kind !== "indented" || !hasLesson(text, block));
+    scan(page, text, without(text, [...code, ...rawBlocks, ...prose]), 0, format);
+  }
+  for (const { start, end } of rawBlocks) {
+    const count = page.elements.length;
+    scan(page, text.slice(0, end), text.slice(0, end), start, {});
+    for (const element of page.elements.slice(count)) element.isRaw = true;
+  }
+  for (const nodes of [page.elements, page.quotes]) nodes.sort((a, b) => a.start - b.start);
+  for (const { info, lines, start, end } of codeBlocks) {
+    if (!/^klog(?![\w-])/i.test(info) || page.elements.some((it) => contains(it, start))) continue;
+    const script = lines.map((line) => `${line.text}\n`).join("");
+    page.fences.push({ script, start: lines[0]?.start ?? end });
+  }
+  return page;
+}
+
+/** @type {(text: string, format: Partial<Format>) => Structure} */
+function structureOf(text, format) {
+  if (format.isMarkdown) return readMarkdown(text, format);
+  return format.isRST ? readRST(text) : emptyStructure();
+}
+
+/** @type {(text: string, span: Span) => boolean} */
+const hasLesson = (text, { start, end }) => LESSON_TAG.test(text.slice(start, end));
+
+/**
+ * Replaces some spans of a text with blank lines, so that no code span reaches across one.
+ * @type {(text: string, spans: Span[]) => string}
+ */
+function without(text, spans) {
+  const characters = text.split("");
+  for (const { start, end } of spans) characters.fill("\n", start, end);
+  return characters.join("");
+}
+
+/**
+ * Adds the tags of a text to a page's lessons.
+ * @param {Lessons} page
+ * @param {string} text
+ * @param {string} searched the same, without the parts that have no tags
+ * @param {number} from
+ * @param {Partial<Format>} format
+ */
+function scan(page, text, searched, from, format) {
+  const { isMarkdown, isComponent } = format;
+  const next = new RegExp(isMarkdown ? MARKDOWN : isComponent ? JAVASCRIPT : COMMENT_OR_TAG, "gim");
   next.lastIndex = from;
-  for (let found; (found = next.exec(text));) {
-    const { margin = "", fence, info = "", tag = "", block, string, ticks } = found.groups ?? {};
+  for (let found; (found = next.exec(searched));) {
+    const { tag = "", string, escaped } = found.groups ?? {};
     const name = tag.slice(1).toLowerCase();
-    if (block) {
-      enter(next.lastIndex - block.length, block, { isRaw: true });
-    } else if (ticks) {
-      page.codeSpans.push({ start: found.index, end: next.lastIndex });
+    if (escaped) {
+      page.escaped.push({ start: found.index, end: next.lastIndex });
     } else if (string) {
       if (LESSON_TAG.test(string)) page.quoted.push(found.index + string.search(LESSON_TAG));
     } else if (format.hasExpressions && /^<[A-Z]\w*$/.test(tag)) {
       // The author's own component, such as <KlogLesson>. Earlier releases of "Embed this" wrote
       // <SCRIPT>, which is not meant as one.
       if (tag === "<SCRIPT") page.scriptTags.push(found.index);
-    } else if (fence) {
-      const start = next.lastIndex + 1;
-      const closing = new RegExp(`^[ \\t>]*${fence}${fence[0]}*[ \\t]*$|(?![^])`, "gm");
-      closing.lastIndex = Math.min(start, text.length);
-      const body = text.slice(start, closing.exec(text)?.index);
-      next.lastIndex = closing.lastIndex;
-      const isCode = !RAW_FENCE.test(info) && !DIRECTIVE.test(info);
-      page.codeFences.push({ start: found.index, bodyStart: start, bodyEnd: start + body.length,
-        end: next.lastIndex, margin, info, isCode });
-      if (RAW_FENCE.test(info)) enter(start, body, { isRaw: true, isFenced: fence[0] !== ":" });
-      if (DIRECTIVE.test(info)) enter(start, body, { isFenced: true });
-      if (!/^\s*klog(?![\w-])/i.test(info)) continue;
-      page.fences.push({ script: body.replace(marginPattern(margin), ""), start });
     } else if (name === "klog-playground" || name === "klog-demo" || name === "klog-quote") {
       const element =
         parseElement(isMarkdown ? unquoted(text, found.index) : text, found.index, format);
@@ -110,23 +120,13 @@ export function findLessons(text, format, from = 0) {
       next.lastIndex = element.end;
     } else if (isUnknownTag(name)) {
       page.unknown.push(openingTag(text, found.index));
-    } else if (name && !format.isComponent && (!isMarkdown || /^(script|style)$/.test(name))) {
+    } else if (name && !isComponent && (!isMarkdown || /^(script|style)$/.test(name))) {
       const node = openingTag(text, found.index);
       if (RAW.has(name)) readRaw(text, node);
       if (name === "html") page.lang = node.props.lang;
       next.lastIndex = node.end;
     }
   }
-  return page;
-}
-
-/**
- * Returns a pattern for what Markdown removes from the start of each line of a fence.
- * @param {string} margin that of the fence's opening line
- */
-export function marginPattern(margin) {
-  const marks = margin.includes(">") ? " \t>" : " \t";
-  return new RegExp(`^[${marks}]{0,${margin.length}}`, "gm");
 }
 
 /**

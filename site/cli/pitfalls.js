@@ -1,9 +1,13 @@
 // Markup that is right as HTML, but that Markdown or Vue changes before the element reads it.
 
+import { LESSON_TAG } from "./files.js";
 import { descendants } from "./html.js";
+import { FROM_TEMPLATE } from "./structure.js";
 
 /** @import { Page } from "./check.js" */
 /** @import { Node } from "./html.js" */
+/** @import { Span } from "./lines.js" */
+/** @import { Structure } from "./structure.js" */
 /** @typedef {{ offset: number, message: string }} Pitfall */
 
 /**
@@ -41,6 +45,26 @@ export function markdownPitfalls(text, { start, inside, end, tag }) {
     add("a blank line ends the element's HTML in Markdown: delete it", start + blank + 1);
   }
   return found;
+}
+
+/**
+ * Finds the tags in the text of reStructuredText, and in a directive that the check cannot read.
+ * @type {(text: string, structure: Structure) => Pitfall[]}
+ */
+export function strayTags(text, { prose, codeBlocks }) {
+  /** @type {(spans: Span[], why: string) => Pitfall[]} */
+  const tagsIn = (spans, why) => spans.flatMap(({ start, end }) => {
+    const written = text.slice(start, end)
+      .replace(/``[^`\n]+``/g, (literal) => " ".repeat(literal.length));
+    const index = written.search(LESSON_TAG);
+    return index < 0 ? [] : { offset: start + index, message: `not checked, because ${why}` };
+  });
+  return [
+    ...tagsIn(prose, "reStructuredText shows this tag as text: put it under " +
+      '".. raw:: html" and a blank line'),
+    ...tagsIn(codeBlocks.filter(({ unread }) => unread === FROM_TEMPLATE),
+      "this kind of directive is unknown: check the built page"),
+  ];
 }
 
 /**

@@ -1,19 +1,21 @@
 // Finds the code block before a <klog-quote> in a page's source, by the rule that the element uses.
 
 import { findBlock } from "../ui/quote/block.js";
-import { fencedBlock, indentedBlockBefore, preBlock } from "./code-blocks.js";
-import { descendants, parsePage } from "./html.js";
+import { descendants } from "./html.js";
+import { pageTree } from "./page-tree.js";
+import { preBlock } from "./pre-block.js";
+import { FROM_TEMPLATE } from "./structure.js";
 
 /** @import { Translate } from "../ui/types.js" */
 /** @import { Page } from "./check.js" */
-/** @import { CodeBlock } from "./code-blocks.js" */
 /** @import { Node } from "./html.js" */
-/** @import { CodeFence, Lessons } from "./page.js" */
+/** @import { Lessons } from "./page.js" */
+/** @import { CodeBlock } from "./structure.js" */
 
 /** A last line that a generator turns into an element, such as the end of a container. */
-const GENERATED = /(^|\n)[ \t>]*(:::|<<<|--8<--|\{).*\s*$/;
-/** These only keep Liquid and Jinja away from a block, and leave nothing in the page. */
-const RAW_TAG = /\{%-?\s*(end)?raw\s*-?%\}/g;
+const GENERATED = /(^|\n)[ \t]*(:::|\/\/\/|<<<|--8<--|\{).*\s*$/;
+/** What Jinja, Liquid, Hugo, mdBook and MkDocs replace, even in a fence. */
+const TEMPLATE = /\{[{%]|^\s*--8<--/;
 
 export class QuoteBlocks {
   /**
@@ -22,49 +24,37 @@ export class QuoteBlocks {
    */
   constructor(page, lessons) {
     this.page = page;
-    /** @type {CodeFence[]} */
-    this.fences = lessons.codeFences.filter(({ isCode }) => isCode);
-    const root = parsePage(asHTML(page.text, lessons), page.format);
-    this.nodes = [root, ...descendants(root)];
-    for (const node of this.nodes) {
-      if (node !== root && this.fenceAt(node)) node.tag = "pre";
-    }
+    const root = pageTree(page, lessons);
+    this.nodes = descendants(root);
+    /** @private @type {Map<Node | string, Node>} */
+    this.parents = new Map([root, ...this.nodes]
+      .flatMap((parent) => parent.children.map((child) => [child, parent])));
+    const written = new Map(lessons.structure.codeBlocks.map((block) => [block.start, block]));
+    /** @type {Map<Node, CodeBlock>} every block of the page, in order, by its <pre> */
+    this.byPre = new Map(this.nodes.filter(({ tag }) => tag === "pre").map((pre) => {
+      const block = written.get(pre.start);
+      const hasTemplate = block?.lines.some(({ text }) => TEMPLATE.test(text));
+      return [pre, block && hasTemplate ? { ...block, unread: FROM_TEMPLATE }
+        : block ?? preBlock(page, pre)];
+    }));
   }
 
   /**
-   * Returns a quote's block, or null if only the built page has it.
+   * Returns the block before a tag, or null if only the built page has it.
    *
    * Errors: as for findBlock.
    * @param {Translate} t
-   * @param {Node} quote
+   * @param {Node} element
    * @returns {CodeBlock | null}
    */
-  blockOf(t, quote) {
-    const node = this.nodes.find(({ start, tag }) => start === quote.start && tag === quote.tag);
+  blockOf(t, element) {
+    const node = this.nodes
+      .find(({ start, tag }) => start === element.start && tag === element.tag);
     if (!node) return null;
     const before = this.nodesBefore(node);
     const nearest = before.find((each) => typeof each !== "string" || each.trim() !== "");
     if (nearest !== undefined && this.isGenerated(nearest)) return null;
-    const indented = typeof nearest === "string" && indentedBlockBefore(this.page, quote.start);
-    const block = indented || this.blockIn(findBlock(t, before));
-    return block.isComputed ? null : block;
-  }
-
-  /**
-   * @private
-   * @param {Node} pre
-   */
-  blockIn(pre) {
-    const fence = this.fenceAt(pre);
-    return fence ? fencedBlock(this.page, fence) : preBlock(this.page, pre);
-  }
-
-  /**
-   * @private
-   * @param {Node} node
-   */
-  fenceAt(node) {
-    return this.fences.find(({ start }) => start === node.start);
+    return this.byPre.get(findBlock(t, before)) ?? null;
   }
 
   /**
@@ -74,12 +64,9 @@ export class QuoteBlocks {
    * @returns {(Node | string)[]}
    */
   nodesBefore(node) {
-    const parent = this.nodes.find(({ children }) => children.includes(node));
+    const parent = this.parents.get(node);
     const siblings = parent?.children.slice(0, parent.children.indexOf(node)).reverse() ?? [];
-    const isQuotationMarks = (/** @type {Node | string} */ each) =>
-      this.page.format.isMarkdown && typeof each === "string" && /^[\s>]*$/.test(each);
-    return [...siblings.filter((each) => !isQuotationMarks(each)),
-      ...parent?.tag === "p" ? this.nodesBefore(parent) : []];
+    return [...siblings, ...parent?.tag === "p" ? this.nodesBefore(parent) : []];
   }
 
   /**
@@ -92,24 +79,4 @@ export class QuoteBlocks {
     if (typeof node === "string") return GENERATED.test(node);
     return (hasExpressions || isVue) && /^<[A-Z]/.test(text.slice(node.start, node.start + 2));
   }
-}
-
-/**
- * Returns a page's text as HTML in which every offset is the same. A code fence becomes an <hr>,
- * because that is short enough for any fence, and a tag in a code span becomes text.
- * @param {string} text
- * @param {Lessons} lessons
- */
-function asHTML(text, { codeFences, codeSpans }) {
-  const characters = text.replace(RAW_TAG, (tag) => " ".repeat(tag.length)).split("");
-  for (const { start, bodyStart, bodyEnd, end, isCode } of codeFences) {
-    if (isCode) characters.fill(" ", start, end).splice(start, 4, ..."<hr>");
-    else characters.fill(" ", start, bodyStart).fill(" ", bodyEnd, end);
-  }
-  for (const { start, end } of codeSpans) {
-    for (const { index } of text.slice(start, end).matchAll(/<(?=[a-z/!])/gi)) {
-      characters[start + index] = "_";
-    }
-  }
-  return characters.join("");
 }

@@ -11,11 +11,6 @@ export class Report {
     this.print = print;
     /** @type {Set<string>} a script may be checked as a file and as the src of a lesson */
     this.printed = new Set();
-    /**
-     * Set where released versions did not look. A lesson that works there has always passed, so
-     * only what breaks it is counted.
-     */
-    this.isLenient = false;
     this.errors = 0;
     this.warnings = 0;
     this.checked = { "script": 0, "golden file": 0, "playground": 0, "incident": 0, "demo": 0,
@@ -27,18 +22,9 @@ export class Report {
     if (this.add(place, message)) this.errors++;
   }
 
-  /**
-   * Reports an error in spite of which the lesson may work.
-   * @type {(place: Place, message: string) => void}
-   */
-  flaw(place, message) {
-    this[this.isLenient ? "note" : "error"](place, message);
-  }
-
   /** @type {(place: Place, message: string) => void} */
   warn(place, message) {
-    if (this.isLenient) this.note(place, message);
-    else if (this.add(place, `warning: ${message}`)) this.warnings++;
+    if (this.add(place, `warning: ${message}`)) this.warnings++;
   }
 
   /**

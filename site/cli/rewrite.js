@@ -1,11 +1,13 @@
 // Changes parts of an author's file, and keeps every other byte.
 
-import { accessSync, chmodSync, constants, readFileSync, realpathSync, renameSync, rmSync, statSync,
-  writeFileSync } from "node:fs";
+import {
+  accessSync, closeSync, constants, fchmodSync, fchownSync, fsyncSync, openSync, readFileSync,
+  realpathSync, renameSync, rmSync, statSync, writeFileSync,
+} from "node:fs";
 
 import { decodeText, encodingOf } from "./files.js";
 
-/** @typedef {{ start: number, end: number, text: string }} Edit within one line */
+/** @typedef {{ start: number, end: number, text: string }} Edit */
 
 /**
  * Errors: those of the file system; and the file is no longer `text`, or is not valid Unicode.
@@ -23,7 +25,9 @@ export function rewriteFile(file, text, edits) {
   let changed = original;
   for (const edit of edits.toReversed()) {
     const start = originalOffset(original, edit.start);
-    changed = changed.slice(0, start) + edit.text + changed.slice(start + edit.end - edit.start);
+    const lineEnd = /\r\n?|\n/.exec(original.slice(start))?.[0] ?? "\n";
+    changed = changed.slice(0, start) + edit.text.replaceAll("\n", lineEnd) +
+      changed.slice(originalOffset(original, edit.end));
   }
   replaceAtomically(realpathSync(file), encode(changed, encoding));
 }
@@ -47,12 +51,29 @@ function encode(text, encoding) {
 /** @type {(file: string, bytes: Buffer) => void} */
 function replaceAtomically(file, bytes) {
   accessSync(file, constants.W_OK); // a rename would replace a read-only file too
+  const { mode, uid, gid } = statSync(file);
   const temporary = `${file}.${process.pid}.tmp`;
+  const copy = openSync(temporary, "wx", mode & 0o700);
   try {
-    writeFileSync(temporary, bytes, { flush: true });
-    chmodSync(temporary, statSync(file).mode);
+    try {
+      keepOwner(copy, uid, gid);
+      fchmodSync(copy, mode);
+      writeFileSync(copy, bytes);
+      fsyncSync(copy);
+    } finally {
+      closeSync(copy);
+    }
     renameSync(temporary, file);
   } finally {
     rmSync(temporary, { force: true });
+  }
+}
+
+/** @type {(descriptor: number, uid: number, gid: number) => void} */
+function keepOwner(descriptor, uid, gid) {
+  try {
+    fchownSync(descriptor, uid, gid);
+  } catch (error) {
+    throw new Error("it would get another owner: run the check as its owner", { cause: error });
   }
 }

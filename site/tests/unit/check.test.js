@@ -113,19 +113,19 @@ ciTest("check reads raw blocks, nested Markdown and components", () => {
   });
 });
 
-test("what works in a kind of file that was skipped gets only notes", () => {
+test("each kind of file in a folder is checked as strictly as a named one", () => {
   const { status } = check({
     "a.jsx": [`// ${WRONG}\n/* ${WRONG} */\n<KlogLesson /><klog-playground script="send a" />`],
     "b.jsx": ["<klog-playground script={`send ${a}`} />\n" +
-      "<klog-playground>{lines}</klog-playground>", /note: not checked/, /note: not checked/],
+      "<klog-playground>{lines}</klog-playground>", /warning: not checked/, /warning: not checked/],
     "c.jsx": [`const code = "${WRONG}";`, /note: not checked, because it is in a string/],
-    "d.jsx": [tag({}, "<pre>send a\nsend b</pre>"), /note: JSX joins/],
-    "a.svelte": [tag({ script: "{command} a" }), /note: not checked/],
-    "a.qmd": [tag({ goal: "expect log=a" }), /note: the goal is met/, /note: nobody has/],
-    "a.njk": [`\n${WRONG}`, /:2: note: not checked, because this kind of file/],
+    "d.jsx": [tag({}, "<pre>send a\nsend b</pre>"), /warning: JSX joins/],
+    "a.svelte": [tag({ script: "{command} a" }), /warning: not checked/],
+    "a.qmd": [tag({ goal: "expect log=a" }), /:1: the goal is met/, /warning: nobody has/],
+    "a.njk": [`\n${WRONG}`, /:2: warning: not checked, because this kind of file/],
     "a.bin": [`\0${WRONG}`],
   });
-  assert.equal(status, 0);
+  assert.equal(status, 1);
 });
 
 test("a section that its flags leave out, and a tag that Pandoc makes code, get notes", () => {

@@ -36,6 +36,9 @@ test("a block has the same lines in every highlighter's markup", () => {
     `<pre>${lines.map((each) => line(each, `<span class="ln">1</span>${each}\n`)).join("")}</pre>`,
     `<div><div class="code-with-filename-file"><pre>out.txt</pre></div><pre>${
       lines.join("\n")}<span class="copy-to-clipboard">Copy</span></pre></div>`,
+    `<pre>${lines[0]}\n<details><summary><div>2 collapsed lines</div></summary>${
+      lines.slice(1).map((each) => `<div>${each || "\n"}</div>`).join("")}</details></pre>`,
+    `<pre><code>\n \n${lines.join("\n")}\n\n  </code></pre>`,
     `<div class="copy"><pre class="has-copy-button">${lines.join("\n")}</pre></div>`,
     `<table><tr><td class=linenos><pre>1\n2\n3</pre><td><pre>${lines.join("\n")}</pre></table>`,
     `<table><tr><td><pre><span style="user-select: none">1\n</span></pre></td><td><pre>${
@@ -45,12 +48,22 @@ test("a block has the same lines in every highlighter's markup", () => {
   }
 });
 
+test("text that a reader sees is quoted, whatever its class or style", () => {
+  for (const attribute of ['class="no-copy"', 'class="copy"', 'class="clipboard-skip"',
+    'style="user-select: none"', 'aria-hidden="true"']) {
+    assert.equal(quoted(`<pre>a\n<span ${attribute}>b 99</span></pre>`), "a\nb 99", attribute);
+  }
+  assert.equal(quoted('<pre>a <span class="no-copy">99</span></pre>'), "a 99");
+  assert.equal(quoted('<pre>a<a class="copy"><svg><title>Kopieren</title></svg></a></pre>'), "a");
+});
+
 test("only one block, directly before the tag, is a quote", () => {
   for (const [html, problem] of [
     ["", "no-block"], ["<pre>a</pre><hr>", "no-block"],
     ["<pre>a</pre><klog-quote></klog-quote>", "no-block"],
     ["<pre>a</pre> and", "text"], ["<pre>a</pre><p>คำอธิบาย</p>", "text"],
     ["<div><pre>a</pre><p>A caption</p></div>", "text"], ["<code>a</code>", "text"],
+    ['<pre>a</pre><p class="body-copy">A caption</p>', "text"],
     ["<div><pre>a</pre><pre>b</pre></div>", "two-blocks"],
   ]) {
     assert.throws(() => quoted(html), { message: `quote.error.${problem}` }, html);
@@ -61,6 +74,7 @@ test("the command is the attribute, the first line or the previous quote's", () 
   assert.deepEqual(sourceOf("a", "x", ["y"]).commands, ["x"]);
   assert.deepEqual(sourceOf("$ z\na", null, ["y"]).commands, ["z"]);
   assert.deepEqual(sourceOf("$ z \\\n  --flag\na", "x").commands, ["x", "z \\\n  --flag"]);
+  assert.deepEqual(sourceOf("\n$ z\na", null, ["y"]).commands, ["z"]);
   assert.deepEqual(sourceOf("a", null, ["y"]).commands, ["y"]);
   assert.deepEqual(sourceOf("$ z\r\na\r\n...\r\nb\r\n").pieces,
     [{ start: 1, lines: ["a"] }, { start: 3, lines: ["b"] }]);
@@ -83,32 +97,42 @@ test("identical means whole lines, next to each other, in order and without over
     "end 10\n…\nend 10", "offset 7\n…\nend 10"]) {
     assert.deepEqual(matchOf(block, OUTPUT).mismatches, [], block);
   }
-  for (const block of ["offset", "ffset 7", " offset 7", "offset 7 ", "offset 7\n\n",
+  for (const block of ["offset", "ffset 7", " offset 7", "offset 7 ", "offset 7\n\nend 10",
     "== one ==\nend 10", "offset 8\n…\noffset 7", "offset 7\n…\noffset 7", "offset 7\n….\nคำตัดสิน",
     "offset 7\n …\nคำตัดสิน", `${OUTPUT}\nmore`]) {
     assert.notDeepEqual(matchOf(block, OUTPUT).mismatches, [], block);
   }
 });
 
-test("a stale piece's place has strictly the most of its lines, and at least half", () => {
-  const found = (block) => matchOf(block, OUTPUT).mismatches
-    .map(({ kind, line, printed }) => [kind, line, printed]);
+const found = (block, output = OUTPUT) => matchOf(block, output).mismatches
+  .map(({ kind, line, printed }) => [kind, line, printed]);
+
+test("a stale piece's place is the only run of lines that differs just in numbers", () => {
   assert.deepEqual(found("== two ==\noffset 99"), [["changed", 2, "offset 8"]]);
-  assert.deepEqual(found("$ x\n== one ==\n…\n== two ==\noffset 9\nend 10"),
+  assert.deepEqual(found("$ x\n== one ==\n…\n== two ==\noffset -9\nend 10"),
     [["changed", 5, "offset 8"]]);
-  assert.deepEqual(found("offset 99\nend 10"), [["no-place", 1, null]], "two places tie");
-  assert.deepEqual(found("== one ==\nx\ny"), [["no-place", 1, null]], "less than half");
-  assert.deepEqual(found("x\n\ny"), [["no-place", 1, null]], "blank lines do not count");
+  assert.deepEqual(found("offset 99\nend 10"), [["several-places", 1, null]]);
   assert.deepEqual(found("offset 8\n…\noffset 7"), [["out-of-order", 3, null]]);
+  assert.deepEqual(found(" n  end\n 9    1", "  n  end\n100    1"),
+    [["changed", 1, "  n  end"], ["changed", 2, "100    1"]], "a column has grown");
+  for (const [block, output] of [["log-1", "log2"], ["a 1", "a2"], ["a 1", "a 1.5"], ["0a", "0b"],
+    ["  a 1", "a 2"], ["a 1 ", "a 2"]]) {
+    assert.deepEqual(found(block, output), [["no-place", 1, null]], block);
+  }
+});
+
+test("without a place, the first line that the output lacks is named", () => {
+  assert.deepEqual(found("== one ==\nx\ny"), [["no-place", 2, null]]);
+  assert.deepEqual(found("\n== one ==\nend 10\nx"), [["no-place", 4, null]]);
+  assert.deepEqual(found("== one ==\noffset 7\n== two =="), [["no-place", 3, null]]);
 });
 
 test("a line that is true elsewhere, or is meant as a gap or a command, is not just stale", () => {
   const slipsOf = (block) => matchOf(block, OUTPUT).mismatches.map(({ slip }) => slip);
   assert.deepEqual(slipsOf("== two ==\noffset 8\nคำตัดสิน"), ["moved"]);
-  assert.deepEqual(slipsOf("== two ==\noffset 7"), [null], "only its number is another's");
+  assert.deepEqual(slipsOf("== two ==\noffset 7"), ["moved"], "even at its place");
   for (const gap of ["  ...", "... ", "[…]", "(...)", "...."]) {
     assert.deepEqual(slipsOf(`== one ==\noffset 7\n${gap}`), ["gap"], gap);
-    assert.deepEqual(slipsOf(`x\n${gap}\ny`), ["gap"], gap);
   }
   for (const command of ["klog idem-demo", "% ./klog idem-demo", "$npx kaen-log idem-demo", "$"]) {
     assert.deepEqual(slipsOf(`${command}\n== two ==\noffset 8`), ["command"], command);
@@ -117,6 +141,7 @@ test("a line that is true elsewhere, or is meant as a gap or a command, is not j
 
 test("a difference that cannot be seen is named", () => {
   for (const [line, cause] of [["offset 7 ", /trailing spaces/], ["offset\t7", /a tab/],
+    ["  offset 7", /indentation/], ["offset   7", /Only the spaces/],
     ["offset\u00a07", /U\+00A0/], ["offset 7\u200b", /U\+200B/]]) {
     const [mismatch] = matchOf(`== one ==\n${line}`, OUTPUT).mismatches;
     assert.match(mismatchNote(t, mismatch), cause);

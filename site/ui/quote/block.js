@@ -9,22 +9,35 @@ import { isButton, matches } from "../source/theme-buttons.js";
 
 /** What highlighters and themes add to a block, besides buttons. None of it is quoted. */
 const DECORATIONS = [
-  // Line numbers. Hugo's default markup has no classes, and marks them only by their style.
+  // Line numbers.
   ".ln", ".lnt", ".lineno", ".linenos", ".line-number", ".line-numbers-rows",
   ".line-numbers-wrapper", ".linenumber", ".hljs-ln-numbers", ".gutter", ".rouge-gutter",
-  "[style*=user-select:none]", "[aria-hidden*=true]",
-  // Titles, and the name of the language.
-  "figcaption", ".filename", ".code-title", ".code-with-filename-file", ".lang",
+  // Titles, the name of the language, and the summary of collapsed lines.
+  "figcaption", ".filename", ".code-title", ".code-with-filename-file", ".lang", "summary",
   // What a browser does not show as text.
   "script", "style", "link", "template", "svg",
 ];
 
+/** Readers see the text of these, so it counts unless it is line numbers, as in Hugo's markup. */
+const UNSELECTABLE = ["[style*=user-select:none]", "[aria-hidden*=true]"];
+const LINE_NUMBERS = /^[\d\s]*$/;
+/** What a copy button says, if it has more than a picture. */
+const BUTTON_LABEL = /^[\s\p{So}]*((cop(y|ied)|คัดลอก)\D*)?$/iu;
+
 /** The elements in which highlighters wrap one line. */
 const LINES = ["div", "li", "tr", ".line", ".token-line", ".code-line"];
 
+/** @type {(node: Markup | string) => string} */
+const textIn = (node) => typeof node === "string" ? node
+  : node.children.filter((child) => !isDecoration(child)).map(textIn).join("");
+
 /** @type {(node: Markup | string) => boolean} */
-const isDecoration = (node) => isButton(node)
-  || typeof node !== "string" && DECORATIONS.some((selector) => matches(node, selector));
+function isDecoration(node) {
+  if (typeof node === "string") return false;
+  const isAny = (/** @type {string[]} */ selectors) => selectors.some((it) => matches(node, it));
+  return isAny(DECORATIONS) || isAny(UNSELECTABLE) && LINE_NUMBERS.test(textIn(node))
+    || isButton(node, (element) => BUTTON_LABEL.test(textIn(element)));
+}
 
 /** @type {(node: Markup | string) => boolean} */
 const hasPre = (node) =>

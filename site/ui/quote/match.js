@@ -9,17 +9,19 @@ import { compare } from "../compare.js";
 /** @typedef {{ start: number, end: number }} Range of the output's lines, without `end` */
 
 /**
- * A gap or a command that is misspelt, or a line that is printed at another place.
- * @typedef {"gap" | "command" | "moved"} Slip
+ * A gap or a command that is misspelt, a line that is printed at another place, or a line that has
+ * the right text with the wrong spaces.
+ * @typedef {"gap" | "command" | "moved" | "indentation" | "spaces"} Slip
  */
 
 /**
  * A line of the quote that is not what was printed.
  * @typedef {object} Mismatch
- * @property {"changed" | "no-place" | "out-of-order"} kind the last two concern a whole piece
+ * @property {"changed" | "no-place" | "several-places" | "out-of-order"} kind a changed line is in
+ *   a piece that has a place. The other kinds concern a whole piece
  * @property {number} line in the block, counted from 1
  * @property {string} quoted
- * @property {string | null} printed the line at that place, if the kind is "changed"
+ * @property {string | null} printed the line at its place, or else one that looks the same
  * @property {Slip | null} slip what the author has probably done, if the line is not simply stale
  * @property {Cause[]} causes why the two lines may look alike
  * @property {string[]} codePoints the first pair that differs, if there is such a cause
@@ -31,6 +33,8 @@ import { compare } from "../compare.js";
  * @property {Range[]} ranges where the pieces are, or belong. A piece without a place has none
  */
 
+/** A run of digits, with its minus sign. The hyphen in "orders-0" is none. */
+export const NUMBER = /(?:\B-)?\d+/g;
 const LIKE_A_GAP = /^\s*[[(]?(\u2026|\.{3,})[\])]?\s*$/;
 const LIKE_A_COMMAND = /^\s*[$%]\s*$|^[\s$%>./]*(klog|kaen-log|npx|go run) .*-demo\b/;
 
@@ -45,57 +49,66 @@ export function matchQuote(pieces, output) {
   const match = { mismatches: [], ranges: [] };
   let from = 0;
   for (const piece of pieces) {
-    const { lines } = piece;
-    const start = indexOf(lines, output, from) ?? placeOf(lines, output);
-    if (start === null || start < from) {
-      const isMisplaced = start !== null || indexOf(lines, output, 0) !== null;
-      match.mismatches.push(unplacedPiece(piece, isMisplaced ? "out-of-order" : "no-place"));
-      continue;
+    const exact = occurrences(piece.lines, output);
+    const places = exact.length > 0 ? exact : placesOf(piece.lines, output);
+    const start = places.find((each) => each >= from);
+    if (places.length === 0 || exact.length === 0 && places.length > 1) {
+      const kind = places.length === 0 ? "no-place" : "several-places";
+      match.mismatches.push(unplacedPiece(piece, output, kind));
+    } else if (start === undefined) {
+      match.mismatches.push(mismatchAt(piece, 0, "out-of-order", null));
+    } else {
+      from = start + piece.lines.length;
+      match.ranges.push({ start, end: from });
+      match.mismatches.push(...changedLines(piece, output, start));
     }
-    from = start + lines.length;
-    match.ranges.push({ start, end: from });
-    match.mismatches.push(...changedLines(piece, output, start));
   }
   return match;
 }
 
 /**
- * Returns where some lines first occur in an output from an index on, or null.
- * @type {(lines: string[], output: string[], from: number) => number | null}
+ * Returns the start of each run of output lines that equals some lines, apart from numbers and the
+ * spaces that align them.
+ * @type {(lines: string[], output: string[]) => number[]}
  */
-function indexOf(lines, output, from) {
-  for (let start = from; start + lines.length <= output.length; start++) {
-    if (lines.every((line, i) => line === output[start + i])) return start;
+export const placesOf = (lines, output) => occurrences(lines.map(wordsOf), output.map(wordsOf));
+
+/**
+ * A wider number also moves its column's heading, so any run of spaces may grow or shrink.
+ * @param {string} line
+ */
+const wordsOf = (line) => line.replace(NUMBER, "0").replace(/ +/g, " ").replace(/^ 0/, "0");
+
+/** @param {string} line */
+const numbersOf = (line) => String(line.match(NUMBER));
+
+/** @type {(lines: string[], output: string[]) => number[]} */
+const occurrences = (lines, output) =>
+  [...output.keys()].filter((start) => lines.every((line, i) => line === output[start + i]));
+
+/**
+ * Names the first line that the output lacks, or else the first that is printed at another place.
+ * @type {(piece: Piece, output: string[], kind: Mismatch["kind"]) => Mismatch}
+ */
+function unplacedPiece(piece, output, kind) {
+  const { lines } = piece;
+  const lacking = lines.findIndex((line) => !output.includes(line));
+  if (lacking < 0) {
+    const moved = lines
+      .findIndex((_, i) => occurrences(lines.slice(0, i + 1), output).length === 0);
+    return { ...mismatchAt(piece, moved, kind, null), slip: "moved" };
   }
-  return null;
+  const quoted = lines[lacking] ?? "";
+  const alike = output.find((line) => looksOf(line) === looksOf(quoted)) ?? null;
+  const mismatch = mismatchAt(piece, lacking, kind, alike);
+  return { ...mismatch, slip: alike === null ? misspellingOf(quoted) : spacingSlip(mismatch) };
 }
 
 /**
- * Returns the start of a stale piece's place: the run of output lines that has strictly the most of
- * the piece's non-blank lines, and at least half of them. It returns null if no run does.
- * @type {(lines: string[], output: string[]) => number | null}
+ * Returns a line without what a reader can hardly see.
+ * @param {string} line
  */
-function placeOf(lines, output) {
-  const nonBlank = [...lines.entries()].filter(([, line]) => line.trim() !== "");
-  const scores = Array.from({ length: output.length - lines.length + 1 }, (_, start) =>
-    nonBlank.filter(([i, line]) => line === output[start + i]).length);
-  const best = Math.max(0, ...scores);
-  const isUnique = scores.indexOf(best) === scores.lastIndexOf(best);
-  return best > 0 && isUnique && 2 * best >= nonBlank.length ? scores.indexOf(best) : null;
-}
-
-/**
- * Names the line that is most likely to blame, or else the piece's first.
- * @param {Piece} piece
- * @param {Mismatch["kind"]} kind
- * @returns {Mismatch}
- */
-function unplacedPiece({ start, lines }, kind) {
-  const index = Math.max(0, lines.findIndex(misspellingOf));
-  const quoted = lines[index] ?? "";
-  return { kind, line: start + index + 1, quoted, printed: null, slip: misspellingOf(quoted),
-    causes: [], codePoints: [] };
-}
+const looksOf = (line) => line.normalize("NFKC").replace(/[\s\p{Cf}]/gu, "");
 
 /** @type {(line: string) => Slip | null} */
 function misspellingOf(line) {
@@ -104,13 +117,12 @@ function misspellingOf(line) {
 }
 
 /**
- * Reports whether a line is still true, but stands where another is printed. One missing line has
- * that effect on all that follow it. Two lines that differ only in numbers are the same line.
- * @type {(quoted: string, printed: string, output: string[]) => boolean}
+ * Says which spaces differ in two lines that look alike, unless their comparison has a cause.
+ * @type {(mismatch: Mismatch) => Slip | null}
  */
-function hasMoved(quoted, printed, output) {
-  const words = (/** @type {string} */ line) => line.replace(/[\d\s]/g, "");
-  return quoted.trim() !== "" && output.includes(quoted) && words(quoted) !== words(printed);
+function spacingSlip({ quoted, printed, causes }) {
+  if (causes.length > 0) return null;
+  return quoted.trimStart() === printed?.trimStart() ? "indentation" : "spaces";
 }
 
 /**
@@ -119,16 +131,29 @@ function hasMoved(quoted, printed, output) {
  * @param {number} place the index in the output of the piece's first line
  * @returns {Mismatch[]}
  */
-function changedLines({ start, lines }, output, place) {
-  const encode = (/** @type {string} */ line) => new TextEncoder().encode(`${line}\n`);
-  return lines.flatMap((quoted, i) => {
-    const printed = output[place + i] ?? "";
-    const difference = compare(encode(quoted), encode(printed));
-    if (!difference) return [];
-    const { causes, codePoints } = difference;
-    const needsCodePoints = causes.includes("normalization") || causes.includes("invisible");
-    const slip = hasMoved(quoted, printed, output) ? "moved" : misspellingOf(quoted);
-    return { kind: "changed", line: start + i + 1, quoted, printed, slip, causes,
-      codePoints: needsCodePoints ? codePoints : [] };
+function changedLines(piece, output, place) {
+  const printed = output.slice(place, place + piece.lines.length);
+  const hasNewNumber = numbersOf(piece.lines.join("\n")) !== numbersOf(printed.join("\n"));
+  return piece.lines.flatMap((quoted, i) => {
+    if (quoted === printed[i]) return [];
+    const mismatch = mismatchAt(piece, i, "changed", printed[i] ?? "");
+    if (output.includes(quoted)) return { ...mismatch, slip: "moved" };
+    return { ...mismatch, slip: hasNewNumber ? null : spacingSlip(mismatch) };
   });
+}
+
+/**
+ * @param {Piece} piece
+ * @param {number} index of a line of the piece
+ * @param {Mismatch["kind"]} kind
+ * @param {string | null} printed
+ * @returns {Mismatch}
+ */
+function mismatchAt({ start, lines }, index, kind, printed) {
+  const quoted = lines[index] ?? "";
+  const encode = (/** @type {string} */ line) => new TextEncoder().encode(`${line}\n`);
+  const { causes = [], codePoints = [] } = compare(encode(quoted), encode(printed ?? quoted)) ?? {};
+  const needsCodePoints = causes.includes("normalization") || causes.includes("invisible");
+  return { kind, line: start + index + 1, quoted, printed, slip: null, causes,
+    codePoints: needsCodePoints ? codePoints : [] };
 }

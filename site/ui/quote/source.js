@@ -18,6 +18,8 @@ import { klogError } from "../../runtime/error.js";
  *   attribute and a "$ " line. It is empty if the command is unknown
  * @property {Piece[]} pieces
  * @property {Error | null} error why the quote cannot be judged
+ * @property {boolean} isInherited its command is the previous quote's
+ * @property {boolean} isEmpty its only error is that the block has nothing, apart from a command
  */
 
 const PROMPT = "$ ";
@@ -32,19 +34,30 @@ const GAPS = ["…", "..."];
  * @returns {Source}
  */
 export function readSource(t, run, readBlock, inherited) {
-  let commands = run === null ? [] : [run];
+  /** @type {Source} */
+  const source = { commands: run === null ? [] : [run], pieces: [], error: null,
+    isInherited: false, isEmpty: false };
   try {
-    const lines = splitLines(readBlock());
-    const promptLines = countPromptLines(lines);
-    if (promptLines > 0) commands.push(lines.slice(0, promptLines).join("\n").slice(PROMPT.length));
-    if (commands.length === 0) commands = inherited();
-    const pieces = piecesOf(t, lines, promptLines);
-    if (commands.length === 0) throw klogError("usage", t("quote.error.no-command"));
-    return { commands, pieces, error: null };
+    // Blank lines at the block's edges do not count.
+    const all = splitLines(readBlock());
+    const lines = all.slice(0, all.findLastIndex(hasText) + 1);
+    const first = Math.max(0, lines.findIndex(hasText));
+    const from = first + countPromptLines(lines.slice(first));
+    const prompt = lines.slice(first, from).join("\n");
+    if (prompt) source.commands.push(prompt.slice(PROMPT.length));
+    source.isInherited = source.commands.length === 0;
+    if (source.isInherited) source.commands = inherited();
+    if (source.commands.length === 0) throw klogError("usage", t("quote.error.no-command"));
+    source.isEmpty = from === lines.length;
+    source.pieces = piecesOf(t, lines, from);
   } catch (error) {
-    return { commands, pieces: [], error: /** @type {Error} */ (error) };
+    source.error = /** @type {Error} */ (error);
   }
+  return source;
 }
+
+/** @param {string} line */
+const hasText = (line) => line.trim() !== "";
 
 /**
  * Splits a block or an output into lines. The last line needs no line end.
@@ -81,7 +94,7 @@ function piecesOf(t, lines, from) {
     if (!isGap) pieces.at(-1)?.lines.push(line);
     isAfterGap = isGap;
   }
-  if (pieces.every((piece) => piece.lines.every((line) => line.trim() === ""))) {
+  if (!pieces.some((piece) => piece.lines.some(hasText))) {
     throw klogError("usage", t("quote.error.empty"));
   }
   return pieces;

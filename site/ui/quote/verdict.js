@@ -106,7 +106,7 @@ export function sectionsOf({ run, ranges }) {
  */
 export function mismatchNote(t, { kind, slip, causes, codePoints }) {
   if (slip) return t(`quote.note.${slip}`);
-  if (kind !== "changed") return t(`quote.note.${kind}`);
+  if (kind !== "changed" && causes.length === 0) return t(`quote.note.${kind}`);
   const cause = causes.map((each) => t(`diff.${each}`)).join("; ");
   return codePoints.length > 0 ? `${cause} (${codePoints.join(" ≠ ")})` : cause;
 }

@@ -28,10 +28,12 @@ const hasContent = (node) => typeof node !== "string"
 
 /**
  * A theme may also mark a block itself with a class such as "copy".
- * @type {(node: Markup | string) => boolean}
+ * @param {Markup | string} node
+ * @param {(element: Markup) => boolean} [confirms] decides where only the class suggests a button
  */
-export const isButton = (node) => typeof node !== "string"
-  && (BUTTONS.some((selector) => matches(node, selector)) || COPY.test(classesOf(node)))
+export const isButton = (node, confirms = () => true) => typeof node !== "string"
+  && (BUTTONS.some((selector) => matches(node, selector))
+    || COPY.test(classesOf(node)) && confirms(node))
   && !hasContent(node);
 
 /**

@@ -1,0 +1,116 @@
+// Finds the code blocks that show a demo's output, but that no working <klog-quote> checks.
+
+import { isKlogError } from "../runtime/error.js";
+import { translator } from "../ui/i18n.js";
+import { placesOf } from "../ui/quote/match.js";
+import { readSource } from "../ui/quote/source.js";
+import { DEMO_COMMANDS } from "./demo.js";
+import { openingTag } from "./html.js";
+import { contains, isBlank } from "./lines.js";
+import { textOf } from "./quote-tags.js";
+import { oneLine, runValid } from "./quote-verdicts.js";
+
+/** @import { Run } from "../ui/quote/command.js" */
+/** @import { Context } from "./check.js" */
+/** @import { Node } from "./html.js" */
+/** @import { Line } from "./lines.js" */
+/** @import { Lessons } from "./page.js" */
+/** @import { Pitfall } from "./pitfalls.js" */
+/** @import { QuoteBlocks } from "./quote-blocks.js" */
+/** @import { PageQuote } from "./quote-tags.js" */
+/** @import { CodeBlock } from "./structure.js" */
+
+/** An element with this attribute stands where the tag would, if a block is meant to have none. */
+const IGNORE = "data-klog-ignore";
+const ADVICE = `put <klog-quote> after it, or <span ${IGNORE}></span> to leave it unchecked`;
+const TAG = /<klog-quote(?=[\s/>])/i;
+const DEMO_PROMPT = new RegExp(
+  String.raw`^\$ (.*[\s/])?(klog|kaen-log)\S*\s+(${DEMO_COMMANDS.join("|")})(\s|$)`);
+
+const t = translator("en");
+
+/**
+ * @param {Context} context
+ * @param {Lessons} lessons
+ * @param {QuoteBlocks} blocks
+ * @param {PageQuote[]} quotes
+ * @param {Map<string, Run>} runs those of the page's commands
+ * @returns {Promise<Pitfall[]>}
+ */
+export async function untaggedBlocks(context, { elements }, blocks, quotes, runs) {
+  const all = [...blocks.byPre.values()];
+  // A tag that finds no block is reported itself, and was probably meant for the last one.
+  const tagged = quotes
+    .map(({ block, tag }) => block ?? all.findLast(({ start }) => start < tag.start));
+  const ignored = blocks.nodes.filter(({ props }) => IGNORE in props)
+    .map((marker) => blockBefore(blocks, marker));
+  const isOfLesson = (/** @type {CodeBlock} */ { start }) =>
+    elements.some((element) => contains(element, start));
+  const found = [];
+  for (const block of all) {
+    if (tagged.includes(block) || ignored.includes(block) || isOfLesson(block)) continue;
+    const pitfall = await tagInBlock(context, block, runs) ?? missingTag(block, runs);
+    if (pitfall) found.push(pitfall);
+  }
+  return found;
+}
+
+/** @type {(blocks: QuoteBlocks, marker: Node) => CodeBlock | null} */
+function blockBefore(blocks, marker) {
+  try {
+    return blocks.blockOf(t, marker);
+  } catch (error) {
+    if (isKlogError(error)) return null; // so the block still gets its warning
+    throw error;
+  }
+}
+
+/**
+ * Finds a tag that stands in a block, under the output that it should check. An example of a quote
+ * has more than output above its tag.
+ * @type {(context: Context, block: CodeBlock, runs: Map<string, Run>) => Promise<Pitfall | null>}
+ */
+async function tagInBlock(context, { lines }, runs) {
+  const index = lines.findIndex(({ text }) => TAG.test(text));
+  const line = lines[index];
+  if (!line) return null;
+  const rest = textOf({ lines: lines.slice(index) });
+  const column = rest.search(TAG);
+  const { run } = openingTag(rest, column).props;
+  const above = [...lines.slice(0, index), { ...line, text: line.text.slice(0, column).trimEnd() }];
+  const candidates = new Map([...runs, ...await runValid(context, run ? [run] : [])]);
+  if (!showsSession(above) && !commandWithPlace(above, candidates, 1)) return null;
+  return { offset: line.start, message: "not checked, because this tag is inside the code block: " +
+    "end the block before the tag" };
+}
+
+/** @type {(block: CodeBlock, runs: Map<string, Run>) => Pitfall | null} */
+function missingTag({ start, lines }, runs) {
+  const command = showsSession(lines) ? "a demo" : commandWithPlace(lines, runs, 2);
+  if (!command) return null;
+  return { offset: start,
+    message: `this block shows the output of ${oneLine(command)}, but has no tag: ${ADVICE}` };
+}
+
+/**
+ * Reports whether some lines start with a demo's command, and have more than commands.
+ * @param {Line[]} lines
+ */
+function showsSession(lines) {
+  const [first = "", ...rest] = textOf({ lines }).replace(/\\\n/g, " ").trim().split("\n");
+  return DEMO_PROMPT.test(first) && rest.some((line) => !/^\s*(\$ |#|(…|\.\.\.)?$)/.test(line));
+}
+
+/**
+ * Returns a command whose output has a place for each piece of some lines.
+ * @param {Line[]} lines
+ * @param {Map<string, Run>} runs
+ * @param {number} atLeast fewer lines than this prove nothing
+ */
+function commandWithPlace(lines, runs, atLeast) {
+  const { pieces } = readSource(t, "", () => textOf({ lines }), () => []);
+  const count = pieces.flatMap((piece) => piece.lines).filter((text) => !isBlank({ text })).length;
+  if (count < atLeast) return undefined;
+  return [...runs].find(([, run]) =>
+    pieces.every((piece) => placesOf(piece.lines, run.lines).length > 0))?.[0];
+}

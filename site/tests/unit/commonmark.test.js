@@ -1,0 +1,74 @@
+// The check's Markdown reader, compared with CommonMark's reference parser on the specification's
+// examples.
+
+import assert from "node:assert/strict";
+
+import { HtmlRenderer, Parser } from "commonmark";
+import spec from "commonmark-spec";
+
+import { findLessons } from "../../cli/page.js";
+import { QuoteBlocks } from "../../cli/quote-blocks.js";
+import { ciTest } from "../support/tier.js";
+
+const MARKDOWN = { isMarkdown: true, isCommonMark: true };
+const TAG = "<klog-quote></klog-quote>";
+
+/** Each example as it is, in a list's item, and in a quotation. The arrow stands for a tab. */
+const examples = spec.tests.flatMap(({ markdown }) => {
+  const text = markdown.replaceAll("→", "\t");
+  const behind = (margin) => text.replace(/^(?=[^])/gm, margin);
+  return [text, `1. An item\n\n${behind("   ")}`, behind("> ")];
+});
+
+const textOf = ({ lines }) => lines.map(({ text }) => `${text}\n`).join("");
+
+function referenceBlocks(markdown) {
+  const blocks = [];
+  const walker = new Parser().parse(markdown).walker();
+  for (let step; (step = walker.next());) {
+    if (step.node.type === "code_block") blocks.push(step.node.literal);
+  }
+  return blocks;
+}
+
+/** Returns what a page's last tag quotes: a block's text, "warning", or "no block". */
+function quotedIn(text, format) {
+  const lessons = findLessons(text, format);
+  const tag = lessons.quotes.at(-1);
+  if (!tag) return "no block";
+  try {
+    const block = new QuoteBlocks({ text, format }, lessons).blockOf((key) => key, tag);
+    return !block || block.unread ? "warning" : textOf(block).trimEnd();
+  } catch (error) {
+    assert.match(error.message, /^quote\.error\./);
+    return "no block";
+  }
+}
+
+ciTest("each code block is the reference parser's, or is marked as not read", (t) => {
+  let [agreed, unread] = [0, 0];
+  for (const markdown of examples) {
+    const blocks = findLessons(markdown, MARKDOWN).structure.codeBlocks;
+    const read = blocks.filter((block) => !block.unread);
+    assert.deepEqual(read.map(textOf), referenceBlocks(markdown), JSON.stringify(markdown));
+    agreed += read.length;
+    unread += blocks.length - read.length;
+  }
+  t.diagnostic(`${agreed} blocks agree, and ${unread} are not read`);
+  assert.ok(agreed > 50 * unread, "nearly all blocks are read");
+});
+
+ciTest("a tag after an example quotes the block that it has in the rendered page", (t) => {
+  const counts = { agreed: 0, warned: 0 };
+  for (const example of examples.filter((each) => referenceBlocks(each).length > 0)) {
+    for (const tag of [TAG, `\n${TAG}`, `\n   ${TAG}`, `>\n> ${TAG}`]) {
+      const markdown = `${example}${tag}\n`;
+      const html = new HtmlRenderer().render(new Parser().parse(markdown));
+      const quoted = quotedIn(markdown, MARKDOWN);
+      counts[quoted === "warning" ? "warned" : "agreed"]++;
+      if (quoted !== "warning") assert.equal(quoted, quotedIn(html, {}), JSON.stringify(markdown));
+    }
+  }
+  t.diagnostic(`${counts.agreed} quotes agree, and ${counts.warned} get a warning`);
+  assert.ok(counts.agreed > 50 * counts.warned, "nearly all blocks are read");
+});

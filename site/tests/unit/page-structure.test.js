@@ -1,0 +1,59 @@
+// The code blocks that the check reads in the dialects of Markdown, and in reStructuredText.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { readMarkdown } from "../../cli/markdown.js";
+import { readRST } from "../../cli/rst.js";
+
+const textsOf = ({ codeBlocks }) =>
+  codeBlocks.map(({ lines }) => lines.map(({ text }) => text).join("\n"));
+
+test("an indented block has CommonMark's margins", () => {
+  for (const [markdown, blocks] of [
+    ["# Title\n    a\n      b\n", ["a\n  b"]],
+    ["Text\n    continues\n", []],
+    ["- item\n\n    text\n\n       a\n", [" a"]],
+    [">\t\ta\n", ["  a"]],
+    ["1. ```\n   a\n\nText\n", ["a\n"]],
+    ["---\nkey:\n\n    value\n---\n    a\n", ["a"]],
+  ]) assert.deepEqual(textsOf(readMarkdown(markdown, {})), blocks, markdown);
+});
+
+test("MDX and MkDocs have their own rules for indentation", () => {
+  const mdx = "    text\n\n     ```\n      a\n     ```";
+  assert.deepEqual(textsOf(readMarkdown(mdx, { isMDX: true })), [" a"]);
+  assert.deepEqual(textsOf(readMarkdown("- item\n\n        a", { isMkDocs: true })), ["a"]);
+  assert.deepEqual(textsOf(readMarkdown("!!! note\n\n    text\n\n        a", {})), ["a"]);
+});
+
+test("a highlighter's markers are no part of a fence", () => {
+  const lines = ["a // [!code highlight]", "# [!code word:b]", "b <!-- [!code ++] -->",
+    "// highlight-start", "c /* [!code focus] [!code --] */", "d [!code x]"];
+  assert.deepEqual(textsOf(readMarkdown(`~~~\n${lines.join("\n")}\n~~~`, {})),
+    ["a\nb\nc\nd [!code x]"]);
+});
+
+test("MyST's options are no part of a block, and dedent applies", () => {
+  for (const [options, block] of [
+    ["", "  a\n   b"], [":linenos:\n", "  a\n   b"], [":dedent:\n\n", "a\n b"],
+    [":dedent: 1\n", " a\n  b"], ["---\ncaption: x\ndedent: 2\n---\n", "a\n b"],
+  ]) {
+    for (const marks of ["```", ":::"]) {
+      const markdown = `${marks}{code-block} text\n${options}  a\n   b\n${marks}\n`;
+      assert.deepEqual(textsOf(readMarkdown(markdown, {})), [block], markdown);
+    }
+  }
+});
+
+test("in reStructuredText, an option marks where a block's own indentation begins", () => {
+  for (const [options, block] of [
+    ["", "a\n b"], ["   :dedent: 0\n", "  a\n   b"], ["   :caption: x\n      y\n", "  a\n   b"],
+    ["   :dedent: 1\n", " a\n  b"], ["   :dedent:\n", "a\n b"],
+  ]) {
+    const rst = `.. code-block:: text\n${options}\n     a\n      b\n\nText.\n`;
+    assert.deepEqual(textsOf(readRST(rst)), [block], rst);
+  }
+  const nested = "- It prints::\n\n    a\n\n  Text.\n\n.. note::\n\n   b";
+  assert.deepEqual(textsOf(readRST(nested)), ["a"]);
+});
