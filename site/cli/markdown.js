@@ -16,7 +16,7 @@ import { emptyStructure } from "./structure.js";
  * A block that holds no others. A block of HTML without `closer` ends at a blank line.
  * @typedef {{ kind: "paragraph", span: Span } | { kind: "html", span: Span, closer?: RegExp }
  *   | { kind: "indented", lines: Line[] } | { kind: "fence", fence: Fence }
- *   | { kind: "heading" } | { kind: "rule", span: Span }} Leaf
+ *   | { kind: "heading" | "rule", span: Span }} Leaf
  */
 
 const FRONT_MATTER = /^---[ \t]*\n(?=[\w"'#-])[^]*?\n(?:---|\.\.\.)[ \t]*(?=\n|$)/;
@@ -51,7 +51,7 @@ const VERBATIM = [
 export function readMarkdown(text, format) {
   const structure = emptyStructure();
   const start = FRONT_MATTER.exec(text)?.[0].length ?? 0;
-  structure.syntax.push({ start: 0, end: start });
+  structure.frontMatter.end = start;
   new MarkdownReader(text, format, structure)
     .read(linesOf(text.slice(start).replace(/\n$/, ""), start));
   return structure;
@@ -204,6 +204,8 @@ export class MarkdownReader {
     if (leaf.kind === "paragraph") {
       paragraphs.push(leaf.span);
       if (LINK_DEFINITION.test(line.text.trimStart())) syntax.push(line);
+    } else if (leaf.kind === "heading") {
+      paragraphs.push(leaf.span);
     } else if (leaf.kind === "html") {
       htmlBlocks.push(leaf.span);
       if (leaf.closer?.test(line.text)) this.closeLeaf();
@@ -229,7 +231,7 @@ export class MarkdownReader {
       return isAfterParagraph ? { kind: "paragraph", span }
         : { kind: "indented", lines: [dedent(line, 4)] };
     }
-    if (HEADING.test(text)) return { kind: "heading" };
+    if (HEADING.test(text)) return { kind: "heading", span };
     if (RULE.test(text)) return { kind: "rule", span };
     const closer = VERBATIM.find(([opener]) => opener.test(text))?.[1];
     if (closer) return { kind: "html", span, closer };

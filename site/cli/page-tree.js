@@ -39,12 +39,13 @@ export function pageTree({ text, format }, lessons) {
  * @param {string} text
  * @param {Lessons} lessons
  */
-function htmlParts(text, { structure: { codeBlocks, containers, syntax, prose }, escaped }) {
+function htmlParts(text, { structure, escaped }) {
+  const { frontMatter, codeBlocks, containers, syntax, prose } = structure;
   const parts = [...text.replace(RAW_TAG, (tag) => " ".repeat(tag.length)).split(""), ""];
   for (const { start, end } of [...escaped, ...prose]) {
     for (const { index } of text.slice(start, end).matchAll(/</g)) parts[start + index] = "&lt;";
   }
-  for (const { start, end } of [...syntax, ...codeBlocks]) parts.fill("", start, end);
+  for (const { start, end } of [frontMatter, ...syntax, ...codeBlocks]) parts.fill("", start, end);
   for (const { start } of codeBlocks) parts[start] = "<pre></pre>";
   for (const { start } of containers) parts[start] = `<blockquote>${parts[start]}`;
   for (const { end } of containers) parts[end] = `</blockquote>${parts[end]}`;

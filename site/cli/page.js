@@ -18,7 +18,7 @@ import { emptyStructure } from "./structure.js";
  * @property {Node[]} elements the playgrounds and the demos
  * @property {Node[]} quotes
  * @property {Structure} structure
- * @property {Span[]} escaped code spans and escapes, in which a tag is text
+ * @property {Span[]} escaped code spans, escapes and each "<" that Markdown shows as text
  * @property {Node[]} unknown
  * @property {Fence[]} fences those with a script
  * @property {number[]} quoted the offsets of tags in JavaScript's strings
@@ -30,7 +30,7 @@ const COMMENT_OR_TAG = String.raw`<!--[^]*?(?:-->|(?![^]))|(?<tag><[a-z][\w-]*(?
 /** A code span ends within its paragraph. */
 const MARKDOWN = [
   "(?<escaped>(?<ticks>`+)(?!`)(?:(?!\\n[ \\t]*\\n)[^])*?(?<!`)\\k<ticks>(?!`)|\\\\.)", "`+",
-  String.raw`\{/\*[^]*?\*/\}`, String.raw`(?<![^])---\n[^]*?\n---$`, COMMENT_OR_TAG,
+  String.raw`\{/\*[^]*?\*/\}`, COMMENT_OR_TAG, "<(?=[a-z])",
 ].join("|");
 /** An apostrophe in JSX's text begins no string, and a URL no comment. */
 const JAVASCRIPT = [String.raw`(?<![\w/*])/\*[^]*?\*/|(?<!\S)//.*`,
@@ -46,14 +46,14 @@ const JAVASCRIPT = [String.raw`(?<![\w/*])/\*[^]*?\*/|(?<!\S)//.*`,
  */
 export function findLessons(text, format) {
   const structure = structureOf(text, format);
-  const { codeBlocks, rawBlocks, prose } = structure;
+  const { frontMatter, codeBlocks, rawBlocks, prose } = structure;
   /** @type {Lessons} */
   const page = { elements: [], quotes: [], structure, escaped: [], unknown: [], fences: [],
     quoted: [], scriptTags: [], lang: undefined };
 
   if (!format.isRST) {
     const code = codeBlocks.filter((block) => block.kind !== "indented" || !hasLesson(text, block));
-    scan(page, text, without(text, [...code, ...rawBlocks, ...prose]), 0, format);
+    scan(page, text, without(text, [...code, ...rawBlocks, ...prose]), frontMatter.end, format);
   }
   for (const { start, end } of rawBlocks) {
     const count = page.elements.length;
@@ -105,6 +105,9 @@ function scan(page, text, searched, from, format) {
     const name = tag.slice(1).toLowerCase();
     if (escaped) {
       page.escaped.push({ start: found.index, end: next.lastIndex });
+    } else if (format.isCommonMark && isUnfinished(page.structure, text, found.index)) {
+      next.lastIndex = found.index + 1;
+      page.escaped.push({ start: found.index, end: next.lastIndex });
     } else if (string) {
       if (LESSON_TAG.test(string)) page.quoted.push(found.index + string.search(LESSON_TAG));
     } else if (format.hasExpressions && /^<[A-Z]\w*$/.test(tag)) {
@@ -124,9 +127,22 @@ function scan(page, text, searched, from, format) {
       const node = openingTag(text, found.index);
       if (RAW.has(name)) readRaw(text, node);
       if (name === "html") page.lang = node.props.lang;
-      next.lastIndex = node.end;
+      // Prose that names <script> must not hide the rest of a page from the check.
+      next.lastIndex = isMarkdown && node.end === text.length ? node.inside : node.end;
     }
   }
+}
+
+/**
+ * Reports whether a comment or a tag begins at an offset, and does not end within its paragraph.
+ * Markdown shows it as text. Our own tags do not count, because their checks explain this.
+ * @type {(structure: Structure, text: string, offset: number) => boolean}
+ */
+function isUnfinished({ paragraphs }, text, offset) {
+  const paragraph = text[offset] === "<" && paragraphs.find((span) => contains(span, offset));
+  if (!paragraph) return false;
+  const rest = text.slice(offset, paragraph.end);
+  return !/^<klog-/i.test(rest) && !rest.includes(rest.startsWith("<!--") ? "-->" : ">");
 }
 
 /**

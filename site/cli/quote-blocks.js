@@ -14,6 +14,8 @@ import { FROM_TEMPLATE } from "./structure.js";
 
 /** A last line that a generator turns into an element, such as the end of a container. */
 const GENERATED = /(^|\n)[ \t]*(:::|\/\/\/|<<<|--8<--|\{).*\s*$/;
+/** Sphinx joins this directive with its neighbours, into one element that has all their blocks. */
+const INLINE_TAB = /^(\.\. +tab::|[`~:]{3,}\s*\{tab\})/;
 /** What Jinja, Liquid, Hugo, mdBook and MkDocs replace, even in a fence. */
 const TEMPLATE = /\{[{%]|^\s*--8<--/;
 
@@ -48,13 +50,20 @@ export class QuoteBlocks {
    * @returns {CodeBlock | null}
    */
   blockOf(t, element) {
-    const node = this.nodes
-      .find(({ start, tag }) => start === element.start && tag === element.tag);
+    const node = this.nodeOf(element);
     if (!node) return null;
     const before = this.nodesBefore(node);
     const nearest = before.find((each) => typeof each !== "string" || each.trim() !== "");
     if (nearest !== undefined && this.isGenerated(nearest)) return null;
     return this.byPre.get(findBlock(t, before)) ?? null;
+  }
+
+  /**
+   * Returns a tag's node in the page's tree. It has none if other markup takes it for text.
+   * @param {Node} element
+   */
+  nodeOf(element) {
+    return this.nodes.find(({ start, tag }) => start === element.start && tag === element.tag);
   }
 
   /**
@@ -70,13 +79,15 @@ export class QuoteBlocks {
   }
 
   /**
-   * Reports whether a node is a component, or text that ends in a template's syntax.
+   * Reports whether a node is a component, a tab of Sphinx, or text that ends in a template's
+   * syntax.
    * @private
    * @param {Node | string} node
    */
   isGenerated(node) {
     const { text, format: { hasExpressions, isVue } } = this.page;
     if (typeof node === "string") return GENERATED.test(node);
+    if (INLINE_TAB.test(text.slice(node.start, node.end))) return true;
     return (hasExpressions || isVue) && /^<[A-Z]/.test(text.slice(node.start, node.start + 2));
   }
 }

@@ -29,6 +29,8 @@ import { FROM_TEMPLATE } from "./structure.js";
  */
 
 const VALID_TAG = new RegExp(`^${OPENING_TAG}$`, "i");
+const HIDDEN = "the markup above takes this tag for text: close each <script>, <style>, " +
+  "<textarea> and <title>, or check the built page";
 
 const t = translator("en");
 
@@ -69,6 +71,7 @@ function readQuote(blocks, tag, previous) {
   /** @type {CodeBlock | null} */
   let block = null;
   const readBlock = () => {
+    if (!blocks.nodeOf(tag)) unread ||= HIDDEN;
     block = blocks.blockOf(t, tag);
     unread ||= block ? block.unread : FROM_TEMPLATE;
     return block ? textOf(block) : "";

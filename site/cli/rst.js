@@ -8,11 +8,14 @@ import { FROM_TEMPLATE, emptyStructure } from "./structure.js";
 
 const TAB_SIZE = 8;
 const ITEM = /^(?:[-*+]|(?:\d+|#)[.)]) +/;
-const RAW = /^\.\. +raw:: +html$/;
+const RAW = /^\.\. +raw:: +html$/i;
 const CODE = /^\.\. +(code|code-block|sourcecode)::/;
 const COMPUTED = /^\.\. +(literalinclude|include|parsed-literal|(program|command)-output)::/;
-/** A comment, a link's target, or a directive that only sets something. */
-const INVISIBLE = /^\.\.($| +(?!\[|[\w:.+-]+::)| +(highlight|index)::)/;
+/**
+ * A comment, a link's target, or a directive that only sets something. A misspelt "raw" is a
+ * comment too, but is read as prose, so that its tags get a warning.
+ */
+const INVISIBLE = /^\.\.($| +(?![ []|raw\b|[\w:.+-]+::)| +(highlight|index)::)/;
 const BEFORE_LITERAL = /^(?!\.\. ).*::$/;
 
 /**

@@ -22,17 +22,18 @@
  */
 /**
  * @typedef {object} Structure
+ * @property {Span} frontMatter
  * @property {CodeBlock[]} codeBlocks
  * @property {Span[]} containers each becomes an element around other blocks, as a list does
  * @property {Span[]} syntax leaves nothing in the built page
- * @property {Span[]} paragraphs of Markdown, in which a tag must follow Markdown's rules
+ * @property {Span[]} paragraphs and headings of Markdown, where a tag must follow its rules
  * @property {Span[]} htmlBlocks of Markdown, which end at a blank line or a closing tag
  * @property {Span[]} rawBlocks HTML that a directive passes on as it is
  * @property {Span[]} prose of reStructuredText, which shows a tag as text
  */
 
 /** @returns {Structure} */
-export const emptyStructure = () => ({ codeBlocks: [], containers: [], syntax: [], paragraphs: [],
-  htmlBlocks: [], rawBlocks: [], prose: [] });
+export const emptyStructure = () => ({ frontMatter: { start: 0, end: 0 }, codeBlocks: [],
+  containers: [], syntax: [], paragraphs: [], htmlBlocks: [], rawBlocks: [], prose: [] });
 
 export const FROM_TEMPLATE = "a template makes its block: check the built page";

@@ -66,8 +66,8 @@ function blockBefore(blocks, marker) {
 }
 
 /**
- * Finds a tag that stands in a block, under the output that it should check. An example of a quote
- * has more than output above its tag.
+ * Finds a tag that stands in a block, under the output that it should check. Such a block begins
+ * with output, while an example of a quote begins with markup.
  * @type {(context: Context, block: CodeBlock, runs: Map<string, Run>) => Promise<Pitfall | null>}
  */
 async function tagInBlock(context, { lines }, runs) {
@@ -79,9 +79,16 @@ async function tagInBlock(context, { lines }, runs) {
   const { run } = openingTag(rest, column).props;
   const above = [...lines.slice(0, index), { ...line, text: line.text.slice(0, column).trimEnd() }];
   const candidates = new Map([...runs, ...await runValid(context, run ? [run] : [])]);
-  if (!showsSession(above) && !commandWithPlace(above, candidates, 1)) return null;
+  if (!showsSession(above) && !commandWithPlace(firstParagraph(above), candidates, 1)) return null;
   return { offset: line.start, message: "not checked, because this tag is inside the code block: " +
     "end the block before the tag" };
+}
+
+/** @type {(lines: Line[]) => Line[]} */
+function firstParagraph(lines) {
+  const start = lines.findIndex((line) => !isBlank(line));
+  const end = lines.findIndex((line, i) => i > start && isBlank(line));
+  return end < 0 ? lines : lines.slice(0, end);
 }
 
 /** @type {(block: CodeBlock, runs: Map<string, Run>) => Pitfall | null} */

@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { readMarkdown } from "../../cli/markdown.js";
+import { findLessons } from "../../cli/page.js";
+import { QuoteBlocks } from "../../cli/quote-blocks.js";
 import { readRST } from "../../cli/rst.js";
 
 const textsOf = ({ codeBlocks }) =>
@@ -18,6 +20,28 @@ test("an indented block has CommonMark's margins", () => {
     ["1. ```\n   a\n\nText\n", ["a\n"]],
     ["---\nkey:\n\n    value\n---\n    a\n", ["a"]],
   ]) assert.deepEqual(textsOf(readMarkdown(markdown, {})), blocks, markdown);
+});
+
+test("prose that looks like the start of markup hides no quote", () => {
+  const format = { isMarkdown: true, isCommonMark: true };
+  const quoteBetween = (before, after) =>
+    `${before}\n\n~~~\na\n~~~\n\n<klog-quote></klog-quote>\n\n${after}\n`;
+  for (const text of [
+    quoteBetween("Write <!-- to begin a comment,", "and --> to end it."),
+    quoteBetween("## The <!-- syntax", "Text."),
+    quoteBetween("While offset <hw, it waits.", "Text."),
+    quoteBetween('- If a <b c="d', 'It is "e".'),
+    quoteBetween("---", "---"),
+    quoteBetween('---\ntitle: "<klog-quote>"\n...', "---"),
+  ]) {
+    const lessons = findLessons(text, format);
+    const blocks = new QuoteBlocks({ text, format }, lessons);
+    const codeBlocks = lessons.quotes.map((tag) => blocks.blockOf(String, tag));
+    assert.deepEqual(textsOf({ codeBlocks }), ["a"], text);
+  }
+  for (const comment of [quoteBetween("<!--", "-->"), "A <!-- <klog-quote>\n--> comment."]) {
+    assert.deepEqual(findLessons(comment, format).quotes, [], comment);
+  }
 });
 
 test("MDX and MkDocs have their own rules for indentation", () => {

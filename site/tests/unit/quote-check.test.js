@@ -130,6 +130,12 @@ ciTest("an author's mistake is an error, and what only the built page has is a w
     "directive.md": [fence([TAG], "{prf:example}"), /warning: .* directive is unknown/],
     "text.rst": [`\`\`${TAG}\`\`\n\n${TAG}`, /:3: warning: .* raw:: html/],
     "include.rst": [`.. literalinclude:: a\n\n.. raw:: html\n\n   ${TAG}`, /warning: not checked/],
+    "script.md": [`The <script> element.\n\n${block}\n\n${TAG}`, /warning: .* close each/],
+    "textarea.md": [`A <textarea>.\n\n${block}\n\n${TAG}`, /warning: .* close each/],
+    "comment.rst": [`.. raw: html\n\n   ${TAG}`, /:3: warning: .* raw:: html/],
+    "tab.rst": [`.. tab:: A\n\n   ::\n\n     a\n\n.. raw:: html\n\n   ${TAG}`,
+      /warning: not checked/],
+    "tab.md": [`:::{tab} A\n${block}\n:::\n\n${TAG}`, /warning: not checked/],
     "bound.vue": ['<pre>a</pre><klog-quote :run="line" />', /warning: not checked/],
   };
   const { stderr } = kaenLog(folderOf(textsOf(pages)), "check", ".");
@@ -263,6 +269,8 @@ ciTest("a block with a demo's output and no working tag is a warning, unless it 
     "session.md": fence(["$ npx kaen-log recovery-demo | head -1", "anything"]),
     "inside.md": start + fence([stale[1], BARE]),
     "unclosed.md": `\`\`\`\n${stale[1]}\n\n${TAG}\n\nText.`,
+    "words.md": `\`\`\`\n${stale[1]}\n\nText.\n\n${TAG}`,
+    "inside.rst": `::\n\n  ${stale[1]}\n\n  .. raw:: html\n\n     ${TAG}`,
     "escaped.md": `${start}${fence(stale)}\n\n\\${BARE}`,
     "far.md": `${start}${fence(stale)}\n\nText. ${ignore}`,
     "a.html": `<pre>${stale.join("\n")}</pre><hr><pre>${linesWith(7)[1]}</pre>${TAG}`,

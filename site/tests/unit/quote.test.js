@@ -54,6 +54,12 @@ test("text that a reader sees is quoted, whatever its class or style", () => {
     assert.equal(quoted(`<pre>a\n<span ${attribute}>b 99</span></pre>`), "a\nb 99", attribute);
   }
   assert.equal(quoted('<pre>a <span class="no-copy">99</span></pre>'), "a 99");
+  for (const words of ["copying is wrong", "Copy this line", "คัดลอกไม่ได้"]) {
+    assert.equal(quoted(`<pre>a <span class="no-copy">${words}</span></pre>`), `a ${words}`);
+  }
+  for (const label of ["Copy code", "Copied!", "📋 Copy to clipboard", "คัดลอกแล้ว"]) {
+    assert.equal(quoted(`<pre>a<span class="copy">${label}</span></pre>`), "a", label);
+  }
   assert.equal(quoted('<pre>a<a class="copy"><svg><title>Kopieren</title></svg></a></pre>'), "a");
 });
 

@@ -22,7 +22,7 @@ const DECORATIONS = [
 const UNSELECTABLE = ["[style*=user-select:none]", "[aria-hidden*=true]"];
 const LINE_NUMBERS = /^[\d\s]*$/;
 /** What a copy button says, if it has more than a picture. */
-const BUTTON_LABEL = /^[\s\p{So}]*((cop(y|ied)|คัดลอก)\D*)?$/iu;
+const BUTTON_LABEL = /^([\s!\p{So}]|copy|copied|code|to clipboard|คัดลอก|โค้ด|แล้ว)*$/iu;
 
 /** The elements in which highlighters wrap one line. */
 const LINES = ["div", "li", "tr", ".line", ".token-line", ".code-line"];
