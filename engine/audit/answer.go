@@ -74,6 +74,12 @@ func (r *report) headline() string {
 	case r.HasCaveat(settings.Untested):
 		return say("Possibly, through a setting that we did not test.",
 			"อาจหายได้ จาก setting ที่เราไม่ได้ทดสอบ")
+	case r.isLossAsWritten() && r.group(judge.Fix) != nil:
+		return say("Safe as written against loss, but there is something to fix.",
+			"record ไม่หายตาม code ที่เขียนไว้ แต่มีเรื่องที่ควรแก้")
+	case r.isLossAsWritten():
+		return say("Safe as written, but code can change a setting.",
+			"ปลอดภัยตามที่เขียนไว้ แต่ code ยังเปลี่ยน setting ได้")
 	case r.group(judge.Fix) != nil:
 		return say("We found no way to lose a record, but there is something to fix.",
 			"ไม่พบทางที่ record จะหาย แต่มีเรื่องที่ควรแก้")
@@ -118,11 +124,6 @@ func (r *report) bounds() string {
 	if assumed != nil {
 		text += r.Language.Say("We assumed that {0}. ", "โดยสมมติว่า {0} ",
 			strings.Join(assumed, r.Language.Say(", and that ", " และ ")))
-	}
-	if r.HasSourceCode {
-		text += r.Language.Say(
-			"On source code this is only a first look, so check the values in effect too. ",
-			"ผลจาก source code เป็นแค่การตรวจเบื้องต้น ไม่ใช่ค่าที่มีผลจริง ")
 	}
 	return text + r.Language.Say("Other failures are possible.", "จึงยังอาจมีปัญหาแบบอื่นอีก")
 }

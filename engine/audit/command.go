@@ -37,11 +37,11 @@ const defaultFaults = 2
 const help = "klog audit: " + summary + "\n\n" + usage + `
 flags:
   --client NAME        your client library, such as java or librdkafka; detected by default
-  --assume NAME=VALUE  fill in a value that is missing or unreadable; may be repeated
+  --assume NAME=VALUE  give a value that is missing, or confirm one that is uncertain; may be repeated
   --set NAME=VALUE     override a setting, or choose a topic or a profile; may be repeated
   --faults N           the most faults in one simulated run, from 0 to 3, default 2
   --fail-on ID,...     exit 1 on ` + problemIDs + `
-  --strict             also exit 1 if a --fail-on problem is undecided, or a file is empty
+  --strict             without --fail-on, exit 1 if any problem is undecided, or a file is empty
   --remedies           add the recommended changes to the JSON; a text report always has them
   --lang en|th         language of the report, default en
   --format text|json   format of the report, default text
@@ -51,8 +51,9 @@ FILE has properties, YAML, environment variables, a client's log, the output of 
 or code; - is standard input. The exit status is also 1 if the client would refuse to start, or
 if no setting is recognised.
 
-In CI, check settings files or effective values. On source code, the audit is only a first look.
-  klog audit FILE... --fail-on lost --strict
+--fail-on also fails if its problem is undecided, or a file is empty. Source code can fail the
+audit but cannot pass it, so in CI check settings files, or a client's log of its settings.
+  klog audit FILE... --fail-on lost
 Answer its questions with --assume. Unlike --set, that never hides a value in your files.
 `
 

@@ -11,6 +11,7 @@ import (
 )
 
 // exit returns the exit status, and the lines for standard error. They name each problem once.
+// Whatever is undecided fails a gate, which is --fail-on or --strict.
 func (r *report) exit(isStrict bool) (status int, stderr string) {
 	switch {
 	case r.Refused != "":
@@ -18,36 +19,37 @@ func (r *report) exit(isStrict bool) (status int, stderr string) {
 	case !r.Recognised:
 		return cli.ExitFailed, complaint("no setting was recognised")
 	}
-	var found, careful, byDefault, undecided []string
+	var found, careful, undecided, asWritten []string
 	for _, p := range search.Problems {
 		o, isAsked := r.outcome(p), slices.Contains(r.asked, p)
 		switch fails := isAsked && o.Found; {
-		case fails && o.Group == judge.Undecided:
-			byDefault = append(byDefault, string(p))
+		case !isAsked && (r.asked != nil || !r.isShown(p)):
+		case o.Group == judge.Undecided:
+			undecided = append(undecided, string(p))
+		case o.Group == judge.AsWritten:
+			asWritten = append(asWritten, string(p))
 		case fails && o.Group == judge.Careful && !o.HasNoRemedy:
 			careful = append(careful, string(p))
 		case fails:
 			found = append(found, string(p))
-		case o.Group == judge.Undecided && (isAsked || r.asked == nil && r.isShown(p)):
-			undecided = append(undecided, string(p))
 		}
 	}
-	add := func(fails bool, before string, items []string, after string) {
+	add := func(before string, items []string, after string) {
 		if items == nil {
 			return
 		}
-		if fails {
+		if isStrict || r.asked != nil {
 			status = cli.ExitFailed
 		} else {
 			after += " (--strict makes this an error)"
 		}
 		stderr += complaint(before + strings.Join(items, ", ") + after)
 	}
-	add(true, "found ", found, "")
-	add(true, "found ", careful, " (careful settings fail this --fail-on too)")
-	add(true, "cannot tell: ", byDefault, " (an error, because it happens with the values we guessed)")
-	add(isStrict, "cannot tell: ", undecided, "")
-	add(isStrict, "no values in ", r.emptyFiles(), "")
+	add("found ", found, "")
+	add("found ", careful, " (careful settings fail this --fail-on too)")
+	add("cannot tell: ", undecided, "")
+	add("cannot tell from source code: ", asWritten, "")
+	add("no values in ", r.emptyFiles(), "")
 	return status, stderr
 }
 

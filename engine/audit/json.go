@@ -70,8 +70,13 @@ func (r *report) outcomeJSON(o *judge.Outcome) object {
 	for _, at := range o.Lines {
 		causes = append(causes, located(nil, at))
 	}
+	group := o.Group
+	if group == judge.AsWritten { // so that a program which reads only the group does not pass it
+		group = judge.Undecided
+	}
 	fields := object{"found", o.Found, "faults", o.Faults, "histories", o.Histories,
-		"verdict", r.verdict(o.Verdict), "group", orNull(string(o.Group)), "causes", causes}
+		"verdict", r.verdict(o.Verdict), "group", orNull(string(group)), "causes", causes,
+		"asWritten", o.Group == judge.AsWritten}
 	if !o.Found {
 		return fields
 	}

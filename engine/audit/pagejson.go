@@ -29,6 +29,7 @@ func (r *report) pageJSON() object {
 	return object{"headline", r.headline(), "advice", r.advice(), "bounds", r.bounds(),
 		"fix", r.groupJSON(judge.Fix), "remedy", r.remedyJSON(),
 		"undecided", r.groupJSON(judge.Undecided), "questions", asked,
+		"asWritten", r.groupJSON(judge.AsWritten), "realAnswer", r.realAnswer(),
 		"careful", r.groupJSON(judge.Careful), "parts", parts, "choices", r.choicesJSON(),
 		"caveats", groupedJSON(r.caveats()), "warnings", groupedJSON(r.pageWarnings()),
 		"marks", r.marksJSON(), "link", link, "client", string(client)}
@@ -37,7 +38,7 @@ func (r *report) pageJSON() object {
 func (r *report) groupJSON(g judge.Group) (all jsonenc.List) {
 	for _, o := range r.group(g) {
 		var finding any
-		if g != judge.Undecided {
+		if g == judge.Fix || g == judge.Careful {
 			f := shownVerdict(o).Finding(r.Language)
 			finding = object{"story", r.story(o.Problem, f), "script", f.Script,
 				"keyEvent", problems[o.Problem].keyEvent}
@@ -76,8 +77,15 @@ func (r *report) remedyJSON() any {
 	for _, measure := range r.remedy.Measures {
 		request = append(request, tryPrefix+measure, "true")
 	}
+	changes := r.changes()
+	if r.includesCommitOrder() {
+		if !slices.Contains(r.remedy.Measures, settings.Commits) {
+			request = append(request, tryPrefix+settings.Commits, "true")
+		}
+		changes[settings.Commits] = settings.AfterWork
+	}
 	return object{"title", r.remedyTitle(), "edits", edits, "cost", r.costOf(r.changes()),
-		"note", r.remedyNote(), "request", request, "summary", strings.Join(asPairs(r.changes()), ", ")}
+		"note", r.remedyNote(), "request", request, "summary", strings.Join(asPairs(changes), ", ")}
 }
 
 func (r *report) questionJSON(q judge.Question) object {

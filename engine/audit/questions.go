@@ -97,6 +97,9 @@ func (r *report) questionDetail(q judge.Question) string {
 			"บรรทัดนี้ตั้งไว้เป็น {0} เราจึงไม่สมมติค่าที่ดีกว่านั้น "+
 				"ถ้าบรรทัดนี้ไม่มีผล ให้เอาออกหรือ override ค่า", v.Text) + r.profileHint()
 	}
+	if doubt := p.Doubt(q.Setting); doubt != "" {
+		why = doubt + " " + why
+	}
 	if len(q.Parts) > 1 {
 		why += " " + r.Language.Say("If your {0}s differ, answer for the weakest.",
 			"ถ้าแต่ละ {0} ไม่เท่ากัน ให้ตอบค่าที่เสี่ยงที่สุด", string(p.Side))
@@ -117,6 +120,11 @@ func (r *report) profileHint() string {
 // questionHelp says how to find the value.
 func (r *report) questionHelp(q judge.Question) string {
 	switch p := q.Parts[0]; {
+	case q.Setting == settings.Commits:
+		return r.Language.Say("Find where your code commits, stores or acknowledges an offset. If the "+
+			"record may still be in a buffer or with another thread, that is before the work.",
+			"หาจุดที่ code commit, store หรือ acknowledge offset ถ้าตอนนั้น record ยังอาจค้างใน buffer "+
+				"หรือ thread อื่น ถือว่า commit ก่อนทำงาน")
 	case q.Setting == settings.Replicas:
 		return r.Language.Say("Add the output of: kafka-topics --describe --topic NAME",
 			"วางผลของคำสั่งนี้เพิ่ม: kafka-topics --describe --topic NAME")

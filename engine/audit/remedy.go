@@ -102,6 +102,13 @@ func (r *report) assumed() map[string]string {
 	return all
 }
 
+// includesCommitOrder reports whether the remedy changes a consumer that then commits manually.
+// Trying such a remedy also answers when it commits.
+func (r *report) includesCommitOrder() bool {
+	return slices.ContainsFunc(r.remediedParts(),
+		func(p *settings.Part) bool { return p.Apply(r.remedy.Measures).IsOpen(settings.Commits) })
+}
+
 func asPairs(values map[string]string) (pairs []string) {
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		pairs = append(pairs, name+"="+values[name])

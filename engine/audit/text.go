@@ -29,6 +29,7 @@ func (r *report) text() string {
 	p.writeWarnings(p.caveats())
 	p.writeFix()
 	p.writeUndecided()
+	p.writeAsWritten()
 	p.writeCareful()
 	p.writeBounds()
 	if warnings := r.warnings(); len(warnings) > 0 {
@@ -131,6 +132,28 @@ func (p *printer) writeQuestion(q judge.Question) {
 	}
 }
 
+func (p *printer) writeAsWritten() {
+	outcomes := p.group(judge.AsWritten)
+	if outcomes == nil {
+		return
+	}
+	var ids []string
+	for _, o := range outcomes {
+		ids = append(ids, string(o.Problem))
+	}
+	p.WriteString("\n" + p.Language.Say("Safe as written ({0})", "ปลอดภัยตามที่เขียนไว้ ({0})",
+		strings.Join(ids, ", ")) + "\n")
+	for _, text := range p.realAnswer() {
+		p.paragraph("  ", text)
+	}
+	p.paragraph("  ", p.Language.Say("If you know that these values are in effect, confirm them:",
+		"ถ้าแน่ใจว่าค่าเหล่านี้มีผลจริง ให้ยืนยันด้วย flag ต่อไปนี้"))
+	for _, o := range outcomes {
+		flags := strings.Join(settings.Confirmations(o.Written), " --assume ")
+		p.WriteString("    " + string(o.Problem) + ": --assume " + flags + "\n")
+	}
+}
+
 func (p *printer) writeCareful() {
 	for i, o := range p.group(judge.Careful) {
 		if i == 0 {
@@ -169,6 +192,8 @@ func (p *printer) writeVerdicts() {
 		if o.Group == judge.Undecided {
 			verdict = p.Language.Say("we cannot tell. With our guesses: {0}",
 				"ยังบอกไม่ได้ ผลตามที่เราเดา: {0}", verdict)
+		} else if o.Group == judge.AsWritten {
+			verdict = p.Language.Say("as written, {0}", "ตามที่เขียนไว้ {0}", verdict)
 		} else if !judge.IsPasted(p.Settings, o.Problem) {
 			verdict = p.Language.Say("{0}, if the assumed values are right",
 				"{0} ถ้าค่าที่สมมติไว้ถูกต้อง", verdict)

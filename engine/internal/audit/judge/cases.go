@@ -117,15 +117,15 @@ var worstValues = map[search.Problem][]values{
 	search.Unavailable: {{settings.Acks: "all", settings.Replicas: "1", settings.MinISR: "32767"}},
 }
 
-// atWorst takes open values to be the worst for a problem.
+// atWorst takes open and provisional values to be the worst for a problem.
 func atWorst(problem search.Problem) view {
 	return func(p *settings.Part) *settings.Part {
 		// Idempotence needs acks=all, but an unread line may be another producer's.
-		if problem == search.Lost && p.IsOpen(settings.Acks) {
+		if problem == search.Lost && p.IsUncertain(settings.Acks) {
 			p = p.WithoutIdempotence()
 		}
 		for _, assumed := range worstValues[problem] {
-			p = p.Assume(assumed)
+			p = p.AssumeWorst(assumed)
 		}
 		return p.Careful()
 	}

@@ -15,9 +15,10 @@ type Group string
 
 // The groups.
 const (
-	Fix       Group = "fix"       // it takes fewer faults than with careful settings, in any case
-	Undecided Group = "undecided" // the verdict changes with a value that the input does not tell
-	Careful   Group = "careful"   // careful settings have it too, or the client has no remedy
+	Fix       Group = "fix"        // it takes fewer faults than with careful settings, in any case
+	Undecided Group = "undecided"  // the verdict changes with a value that the input does not tell
+	Careful   Group = "careful"    // careful settings have it too, or the client has no remedy
+	AsWritten Group = "as-written" // it was not found, but that rests on values in source code
 )
 
 // Outcome is the answer for one problem.
@@ -31,6 +32,8 @@ type Outcome struct {
 
 	// ShortRetries is the producer that leaves Failed undecided although its values are known.
 	ShortRetries *settings.Part
+
+	Written []settings.Written // only for AsWritten
 
 	// Only for Fix.
 	Culprit Case
@@ -112,6 +115,12 @@ func (j *Judge) outcomeOf(all, fixable spread) *Outcome {
 	case o.Problem == search.Failed && o.Faults > 0:
 		if i := slices.IndexFunc(all.read.cases, hasShortRetries); i >= 0 {
 			o.Group, o.ShortRetries = Undecided, all.read.cases[i].Producer
+		}
+	}
+	if o.Group == "" && !o.Found {
+		o.Written = writtenValues(j.Settings, o.Problem)
+		if o.Written != nil {
+			o.Group = AsWritten
 		}
 	}
 	return o

@@ -7,7 +7,7 @@ import (
 	"kaenlog/engine/internal/audit/settings"
 )
 
-// Question asks for a setting's value, which is open in some parts.
+// Question asks for a setting's value, which is open or provisional in some parts.
 type Question struct {
 	Setting string
 	Parts   []*settings.Part
@@ -40,7 +40,7 @@ func Questions(s *settings.Settings, outcomes []*Outcome) []Question {
 func openValues(s *settings.Settings) (all []Question) {
 	for _, p := range s.Parts {
 		for _, k := range p.Keys() {
-			if !p.IsOpen(k.Name) || !isVaried(k.Name) || isMoot(p, k.Name) {
+			if !p.IsUncertain(k.Name) || !isVaried(k.Name) || isMoot(p, k.Name) {
 				continue
 			}
 			i := slices.IndexFunc(all, func(q Question) bool { return q.Setting == k.Name })
@@ -69,9 +69,9 @@ func isMoot(p *settings.Part, setting string) bool {
 	case settings.MinISR:
 		return p.Careful().Number(settings.Replicas) == 1
 	case settings.InFlight:
-		return p.IsOpen(settings.Idempotence)
-	case settings.AutoCommit:
-		return p.Client() == settings.OtherClient // we ask when it commits instead
+		return p.IsUncertain(settings.Idempotence)
+	case settings.AutoCommit, settings.OffsetStore:
+		return p.IsOpen(settings.Commits) // we ask when it commits instead
 	}
 	return false
 }

@@ -13,17 +13,16 @@ type Block struct {
 	Outer    int // the brackets or the mapping around it
 
 	// The rest is only for code.
-	Head           string // what opens it, such as "kafka.Writer{" or "new KafkaProducer("
-	LastArgument   string // the last name directly within it
-	SecondArgument int    // its block or variable
-	IsVariable     bool
-	IsMerge        bool   // it makes one object of its operands or arguments
-	IsScope        bool   // it is the body of Kotlin's apply or the like, and adds to its owner
-	Name           string // of a variable
-	Value          int    // the block that a variable starts as
-	Owner          int    // the variable or the expression that it is part of
-	Uses           []int  // the variables that it names
-	Includes       []Include
+	Head         string // what opens it, such as "kafka.Writer{" or "new KafkaProducer("
+	LastArgument string // the last name directly within it
+	IsVariable   bool
+	IsMerge      bool   // it makes one object of its operands or arguments
+	IsScope      bool   // it is the body of Kotlin's apply or the like, and adds to its owner
+	Name         string // of a variable
+	Value        int    // the block that a variable starts as
+	Owner        int    // the variable or the expression that it is part of
+	Uses         []int  // the variables that it names
+	Includes     []int  // the variables that are copied into it, with 0 for a source not shown
 }
 
 func (s *scanner) newBlock(b Block, line int) int {
@@ -48,7 +47,6 @@ type frame struct {
 	isCondition bool      // within that of an if, where C and C++ set a value and test the result
 	isOptional  bool      // within a conditional operand of a merge
 	isMessage   bool      // within a call that logs or prints
-	commas      int       // that it has had so far
 	target      int       // the variable that the current statement assigns to
 	locals      []string  // the variables that end with it
 	hidden      []binding // the variables that its own names hide
@@ -66,9 +64,6 @@ type nesting struct {
 	optional  map[int]bool // the opening brackets in the conditional operands of merges
 	closed    int          // the block that ended last
 	branches  map[int]int  // for each line in a branch, the line on which that starts
-
-	mapFunctions map[string]bool // by name, whether a function of the file returns a map
-	mapCalls     map[int]bool    // the blocks of the calls that give such a map
 }
 
 // at returns an empty token beyond either end.
@@ -95,8 +90,6 @@ func (n *nesting) advance(i int) {
 		}
 	case t.is(")", "]", "}") && len(n.frames) > 1:
 		n.close()
-	case t.is(","):
-		top.commas++
 	case t.is("=", ":=") && top.isBody:
 		n.assign(i)
 	case t.isWord() && !top.isBody && !n.at(i+1).is("=", ":"):
@@ -159,7 +152,6 @@ func (n *nesting) open(i int) {
 	f.isOptional = outer.isOptional || n.optional[i]
 	f.isMessage = !f.isBody && (outer.isMessage || name.isWord() && logger().MatchString(name.text))
 	f.block = n.newPart(b, bracket.line)
-	n.noteArgument(f.block)
 	if bracket.is("(") && name.isWord() && !isDeclaration {
 		n.noteCall(f.block, callee, i)
 	}
@@ -291,13 +283,6 @@ func (n *nesting) use(i int) {
 	o := n.operandAt(i)
 	if variable := n.variableOf(o); variable != 0 && n.at(o.end).is(")", "]", "}", ",", "...") {
 		n.addUse(block, variable)
-		n.noteArgument(variable)
-	}
-}
-
-func (n *nesting) noteArgument(argument int) {
-	if call := &n.Blocks[n.top().block]; n.top().commas == 1 && call.SecondArgument == 0 {
-		call.SecondArgument = argument
 	}
 }
 

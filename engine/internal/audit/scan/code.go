@@ -88,9 +88,8 @@ func (s *scanner) readCode(text string, first int) {
 		Text: text})
 	n := nesting{scanner: s, tokens: tokens, variables: map[string]int{},
 		closers: findClosers(tokens), merges: map[int]int{}, optional: map[int]bool{},
-		branches: findBranches(text, first), mapCalls: map[int]bool{},
-		frames: []frame{{block: s.newBlock(Block{}, 0), isBody: true}}}
-	n.mapFunctions = n.findMapFunctions()
+		branches: findBranches(text, first),
+		frames:   []frame{{block: s.newBlock(Block{}, 0), isBody: true}}}
 	n.addFragments(strings.Split(text, "\n"), first)
 	for i, t := range tokens {
 		n.advance(i)

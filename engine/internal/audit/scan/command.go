@@ -9,7 +9,7 @@ var (
 		`\b(kafka-(topics|configs|console-\w+)|docker run)\b|^\W*java -|^\s*-[D-]spring\.`)
 	commandEnd   = Pattern(`&&|\|\||;`)
 	commandTopic = Pattern(`(?:--topic|topics\s+--entity-name)[\s=]+["']?([\w.${}-]+)`)
-	commandFlag  = Pattern(`\s--?(replication-factor|(?:add-|delete-)?config|e|env|` +
+	commandFlag  = Pattern(`\s--?(replication-factor|(?:add-|delete-)?config|e|env|env-file|` +
 		`producer\.config|request-required-acks|` +
 		`(?:producer|consumer)-property)[\s=]+(\S+)(\s+(?:[\w?*+/]|-\s))?`)
 )
@@ -54,6 +54,8 @@ func (s *scanner) addFlag(flag, argument string, line int) {
 		}
 	case "e", "env":
 		s.addVariable(key, unquote(value), false, line)
+	case "env-file":
+		s.add(Entry{Key: "env_file", Value: argument, Form: Tool}, line)
 	case "producer.config": // a file that we cannot open
 		s.add(Entry{Key: "acks", IsComputed: true, Form: Tool, Side: Producer}, line)
 	case "request-required-acks":

@@ -5,13 +5,8 @@ import (
 	"strings"
 )
 
-// Code that gives an object settings without naming them.
-
-// Include is a source of settings that is copied into a block.
-type Include struct {
-	Variable int // or 0 if the code does not show the source
-	Fragment int // its place in the text, since a later source overrides an earlier one
-}
+// Code that gives an object settings without naming them. A risky default may then not apply, and
+// so must not raise an alarm.
 
 var (
 	// These calls merge their arguments: into the receiver, into the result, or into the first one.
@@ -38,15 +33,15 @@ func (n *nesting) include(block int, o operand) {
 	}
 	if o.end > o.start && !n.isShown(o) {
 		b := &n.Blocks[block]
-		b.Includes = append(b.Includes, Include{n.variableOf(o), n.at(o.end - 1).fragment})
+		b.Includes = append(b.Includes, n.variableOf(o))
 	}
 }
 
-// includeHidden records that a block gets settings at a token, which the code does not show.
-func (n *nesting) includeHidden(block, i int) {
+// includeHidden records that a block gets settings which the code does not show.
+func (n *nesting) includeHidden(block int) {
 	if block != 0 {
 		b := &n.Blocks[block]
-		b.Includes = append(b.Includes, Include{Fragment: n.at(i).fragment})
+		b.Includes = append(b.Includes, 0)
 	}
 }
 
@@ -65,7 +60,7 @@ func (n *nesting) noteMerge(i int) {
 		n.include(top.block, operand{i - 1, i})
 	case isInLiteral && t.is("for") && !t.startsLine, // { k: v for k, v in a }
 		isInLiteral && t.is("[") && n.hasComputedKey(i) && n.at(n.closers[i]+1).is(":"): // { [k]: v }
-		n.includeHidden(top.block, i+1)
+		n.includeHidden(top.block)
 	case t.isWord():
 		n.noteUpdate(i)
 	}
@@ -95,10 +90,10 @@ func (n *nesting) noteUpdate(i int) {
 	case next.is("+") && n.at(i+2).is("+") && n.at(i+3).is("="): // a ++= b
 		n.addMerge(variable, n.sumAt(i+4))
 	case isAssignedAt(i + 1), n.at(i-1).is("*") && isAssignedAt(i+2): // a[k] = v, (*a)[k] = v
-		n.includeHidden(variable, i)
+		n.includeHidden(variable)
 	case next.is("(") && n.hasComputedKey(i+1) && putMethod().MatchString(name), // a.put(k, v)
 		next.is(")") && putMethod().MatchString(name): // b.forEach(a::put)
-		n.includeHidden(receiver, i)
+		n.includeHidden(receiver)
 	}
 }
 
@@ -112,9 +107,6 @@ func (n *nesting) noteSum(i int) {
 	operands := n.sumAt(i)
 	if len(operands) < 2 || n.merges[operands[0].start] != 0 ||
 		!slices.ContainsFunc(operands, n.isMap) {
-		return
-	}
-	if n.allCallMapFunctions(operands) { // each function's literal is read where it stands
 		return
 	}
 	owner := n.top().block
@@ -140,20 +132,17 @@ func (n *nesting) addMerge(owner int, operands []operand) {
 // noteCall records what a call merges or loads, if it is one that does.
 func (n *nesting) noteCall(call, callee, bracket int) {
 	b, name := &n.Blocks[call], n.at(callee).text
-	if n.callsMapFunction(callee) {
-		n.mapCalls[call] = true
-	}
 	receiverName := withoutLastName(name)
 	receiver := n.variables[receiverName]
 	isOnMap := n.holdsMap(n.Blocks[receiver].Value) || n.at(callee-1).is(".") && n.holdsMap(b.Owner)
 	switch {
 	case loadIntoLast().MatchString(name):
 		if arguments := n.argumentsAt(bracket); len(arguments) > 0 {
-			n.includeHidden(n.variableOf(arguments[len(arguments)-1]), callee)
+			n.includeHidden(n.variableOf(arguments[len(arguments)-1]))
 		}
 		return
 	case loadMethod().MatchString(name):
-		n.includeHidden(call, callee)
+		n.includeHidden(call)
 		return
 	case mergeIntoFirst().MatchString(name):
 		if first := n.variableOf(n.operandAt(bracket + 1)); first != 0 {
@@ -163,9 +152,7 @@ func (n *nesting) noteCall(call, callee, bracket int) {
 	case mergeFunction().MatchString(name):
 	case mergeMethod().MatchString(name), isOnMap && mapMethod().MatchString(name):
 		if receiverName != "" && receiver != b.Owner { // the result is a new object
-			b.Includes = []Include{{receiver, n.at(callee).fragment}}
-		} else if n.at(callee-1).is(".") && n.mapCalls[b.Owner] { // base().plus(…)
-			n.includeHidden(call, callee)
+			b.Includes = []int{receiver}
 		}
 	default:
 		return

@@ -100,8 +100,7 @@ var conversion = Pattern(`\.(asJava|copy|toMap|toProperties)$`)
 
 // isMap reports whether an operand is plainly a map, and so no string or number.
 func (n *nesting) isMap(o operand) bool {
-	return n.startsMapLiteral(o.start) || n.callsMapFunction(o.start) ||
-		n.holdsMap(n.Blocks[n.variableOf(o)].Value)
+	return n.startsMapLiteral(o.start) || n.holdsMap(n.Blocks[n.variableOf(o)].Value)
 }
 
 func (n *nesting) startsMapLiteral(i int) bool {
@@ -112,7 +111,7 @@ func (n *nesting) startsMapLiteral(i int) bool {
 
 func (n *nesting) holdsMap(block int) bool {
 	b := n.Blocks[block]
-	return b.IsMerge || b.Head == "{" || mapConstructor().MatchString(b.Head) || n.mapCalls[block]
+	return b.IsMerge || b.Head == "{" || mapConstructor().MatchString(b.Head)
 }
 
 func (n *nesting) isLiteral(o operand) bool {

@@ -118,6 +118,13 @@ func (lib *library) use(side scan.Side) *regexp.Regexp {
 
 func (lib *library) defaultOf(k Key) string { return cmp.Or(lib.defaults[k.Name], k.Default) }
 
+func (lib *library) hasRiskyDefault(name string) bool {
+	if name == AutoCommit { // most clients' auto-commit waits for the work
+		return lib.lateCommit != nil
+	}
+	return !isCareful(name, lib.defaultOf(keyOf(name)))
+}
+
 func (lib *library) enoughRetries() string { return cmp.Or(lib.manyRetries, itoa(maxInt)) }
 
 // RetriesMayEndWithin reports whether a producer can use up its retries in that time. The search

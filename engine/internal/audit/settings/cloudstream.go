@@ -96,6 +96,9 @@ func (r *reading) readBinding(c candidate, binding string, isOfKafka bool) {
 	case squash(c.name) == "startoffset":
 		c.name = Reset
 		c.rank += bindingField
+	case squash(c.name) == "ackmode":
+		c.name = ackMode
+		c.rank += bindingField
 	case isProperty && d == nil:
 		c.name = property
 		c.rank += bindingDefaults

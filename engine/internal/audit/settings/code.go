@@ -12,10 +12,9 @@ import (
 type codeReader struct {
 	*reading
 	*objects
-	isClaimed     map[scan.Entry]bool
-	isTopicConfig map[int]bool          // of librdkafka, by block
-	constructed   map[draftKey][]*draft // by document, and all of them under ""
-	sides         map[draftKey]bool     // whether a document uses a side
+	isClaimed   map[scan.Entry]bool
+	constructed map[draftKey][]*draft // by document, and all of them under ""
+	sides       map[draftKey]bool     // whether a document uses a side
 
 	readsWithoutGroup bool // so kafka-go never commits
 }
@@ -25,7 +24,7 @@ var topicCreation = scan.Pattern(`(?i)\.create_?topics?(async)?$`)
 func (r *reading) readCode(entries []scan.Entry) {
 	cr := codeReader{reading: r, objects: newObjects(r.text.Blocks, entries),
 		isClaimed: map[scan.Entry]bool{}, constructed: map[draftKey][]*draft{},
-		sides: map[draftKey]bool{}, isTopicConfig: map[int]bool{}}
+		sides: map[draftKey]bool{}}
 	for _, code := range r.text.Code {
 		for _, lib := range r.document(code.Document).libraries {
 			for _, side := range clientSides {
@@ -38,11 +37,10 @@ func (r *reading) readCode(entries []scan.Entry) {
 			func(e scan.Entry) bool { return scan.LastName(e.Key) == field })
 	}
 	cr.readsWithoutGroup = has("Partition") && has("NewReader") && !has("GroupID")
-	cr.findTopicConfigs()
 	for _, c := range cr.findConstructors() {
 		cr.readConstructor(c)
 	}
-	cr.findHiddenKafkaJSOptions()
+	cr.findHiddenSubscriptions()
 	var ofTopics []scan.Entry // they come last, since they depend on what is beside them
 	for _, e := range entries {
 		switch {
@@ -127,7 +125,6 @@ func (r codeReader) readConstructor(call constructor) {
 	}
 	found := r.contentsOf(start, isOwn)
 	d.isPartial = found.isPartial && lib != kafkaGo || r.hidesSettings(call, found.entries)
-	d.hidesSeveral, d.isOverridden = found.hidesSeveral, found.isOverridden
 	if lib.style == byCalls {
 		found = r.contentsOf(r.holderOf(call.block), isOwn)
 	}
@@ -153,8 +150,6 @@ func (r codeReader) readArgument(call constructor, d *draft, e scan.Entry) {
 	d.isPartial = d.isPartial || lib.style.hasOwnObject() && r.isInScopeOfLoaded(e)
 	if object := r.objectOf(e.Block); r.blocks[object].IsVariable && object != r.holderOf(call.block) {
 		d.isPartial = d.isPartial || lib.style.hasOwnObject() && r.isOfLoaded(e)
-		isTooLate := lib.style != byCalls && e.Line > d.at.Line && r.blocks[object].Line < d.at.Line
-		c.IsConditional = c.IsConditional || isTooLate && isCareful(c.name, c.Value)
 	}
 	r.take(d, c)
 }
@@ -203,9 +198,6 @@ func (r codeReader) candidateOf(lib *library, e scan.Entry) (candidate, scan.Sid
 			return c, ""
 		}
 		side := r.clientSetting(lib, &c)
-		if lib == librdkafka && r.isMisplacedInTopicConfig(c) {
-			return c, ""
-		}
 		return c, side
 	case e.Form == scan.Literal:
 		c.name = canonical(bySquashed[squash(e.Key)])
@@ -249,23 +241,18 @@ func (r codeReader) addToObject(lib *library, side scan.Side, c candidate) {
 	object := r.objectOf(c.Block)
 	d := r.draft(lib, side, scope{c.Document, object}.String(), c.Entry)
 	if len(d.candidates) == 0 {
-		found := r.looseContentsOf(object)
-		d.isOverridden = found.isOverridden
 		isOfListener := strings.HasPrefix(r.blocks[r.blocks[object].Owner].Head, "KafkaListener") ||
 			strings.HasPrefix(r.blocks[object].Head, "KafkaListener")
-		d.isPartial = found.isPartial || isOfListener || r.isOfLoaded(c.Entry) ||
+		d.isPartial = r.isLoosePartial(object) || isOfListener || r.isOfLoaded(c.Entry) ||
 			r.isInScopeOfLoaded(c.Entry)
 	}
 	r.take(d, c)
 }
 
 // addToClients handles a setting that may be for any of some clients. It is only taken as certain
-// if there is one client, and if a mistake would not clear that client. A call that commits
-// counts for all of them.
+// if there is one client. A call that commits counts for all of them.
 func (r codeReader) addToClients(clients []*draft, c candidate) {
-	isInSubscribe := r.methodOf(c.Block) == "subscribe"
-	couldClear := isCareful(c.name, c.Value) && !isInSubscribe || c.name == completion
-	if c.name != Commits && (len(clients) > 1 || couldClear) {
+	if c.name != Commits && len(clients) > 1 {
 		c.IsConditional = true
 	}
 	for _, d := range clients[:min(len(clients), maxListed)] {

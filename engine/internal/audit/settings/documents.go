@@ -17,6 +17,7 @@ type document struct {
 	listsConsumer                       bool // by Kafka's own names
 	isList                              bool // of YAML mappings, each with its own settings
 	isProgram                           bool // its "properties" are the variables of some code
+	isSource                            bool // a program's code, and no settings file
 	isInfrastructure                    bool // such as a Compose file or a manifest
 	hasClient, hasTopic                 bool // that were read
 
@@ -57,6 +58,7 @@ func (r *reading) indexDocuments(entries []scan.Entry) {
 		doc := r.document(e.Document)
 		if len(doc.values) == 0 {
 			doc.isProgram = isProgram[e.File] && e.Form == scan.Property
+			doc.isSource = sourceFile().MatchString(languageOf(e.File))
 		}
 		if earlier := doc.values[e.Key]; earlier != "" && slices.Contains(profileKeys, e.Key) {
 			e.Value += "," + earlier[:min(len(earlier), scan.MaxKeyLength)] // the items of a list
@@ -111,6 +113,7 @@ func (r *reading) detectClients(entries []scan.Entry) {
 		doc.hasSigns = len(doc.libraries) > 0
 		doc.readsSpringFiles = readsSpringFiles().MatchString(code.Text)
 		doc.isTerraform = isTerraform(code)
+		doc.isSource = doc.isSource || !doc.isTerraform && !isData(code)
 		doc.createsTopics = createsTopics().MatchString(code.Text)
 		for _, lib := range doc.libraries {
 			isUsed[lib] = true

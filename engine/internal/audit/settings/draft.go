@@ -21,10 +21,9 @@ type draft struct {
 	first        scan.Entry
 	candidates   []candidate
 
-	isConstructed bool         // it is a constructor's call, and not only some settings
-	isPartial     bool         // it also gets settings from elsewhere
-	hidesSeveral  bool         // it gets them from more than one place
-	isOverridden  map[int]bool // by first fragment, the entries that they may override
+	isConstructed bool // it is a constructor's call, and not only some settings
+	isPartial     bool // it also gets settings from elsewhere
+	isInCode      bool // or some code gets its settings from it
 	isInVariables bool
 	isDotNet      bool // it is an object of Confluent.Kafka
 	isDropped     bool
@@ -41,7 +40,8 @@ func (r *reading) draft(lib *library, side scan.Side, owner string, e scan.Entry
 	key := draftKey{lib.id, side, owner}
 	if r.byOwner[key] == nil {
 		r.byOwner[key] = &draft{library: lib, side: side, at: e.Position, document: e.Document,
-			owner: owner, first: e, isInVariables: e.Form == scan.Variable}
+			owner: owner, first: e, isInVariables: e.Form == scan.Variable,
+			isInCode: r.document(e.Document).isSource}
 		r.drafts = append(r.drafts, r.byOwner[key])
 	}
 	if side == scan.Topic {
@@ -105,6 +105,11 @@ func (r *reading) buildClients() {
 	for _, side := range clientSides {
 		before := len(r.Parts)
 		sources := r.sourcesOf(side)
+		for _, d := range r.drafts {
+			if source := sources.find(d); d.side == side && d.isInCode && source != nil {
+				source.isInCode = true
+			}
+		}
 		inherited := map[*draft]alternatives{}
 		for _, d := range r.drafts {
 			if d.side != side || d.isDropped {
@@ -118,8 +123,6 @@ func (r *reading) buildClients() {
 					continue // the source's own part stands for it
 				}
 			}
-			r.HasSourceCode = r.HasSourceCode || r.document(d.document).hasSigns
-			d.doubtOverridden()
 			if inherited[base] == nil {
 				inherited[base] = r.alternativesOf(base)
 			}
@@ -136,15 +139,6 @@ func (r *reading) buildClients() {
 	for _, p := range r.Parts {
 		if oldClient.Line > 0 && (p.library == java || p.library == spring) {
 			p.doubtDefaults(oldClient)
-		}
-	}
-}
-
-// doubtOverridden makes a careful value unknown if settings that are not shown come after it.
-func (d *draft) doubtOverridden() {
-	for i, c := range d.candidates {
-		if d.isPartial && d.isOverridden[c.FirstFragment] && isCareful(c.name, c.Value) {
-			d.candidates[i].mayBeOverridden = true
 		}
 	}
 }
@@ -179,9 +173,6 @@ func (r *reading) sourcesOf(side scan.Side) sources {
 
 func (s sources) find(d *draft) *draft {
 	for _, source := range slices.Concat(s[d.document], s[0]) {
-		if d.hidesSeveral && source.first.Form.IsCode() {
-			continue // a map can stand for one place, but the other may override it
-		}
 		isPlain := source.library == java || source.library == spring || source.library == d.library
 		if d.isPartial && isPlain && d.library.constructors != nil && source.library.isKinOf(d.library) {
 			return source
@@ -194,16 +185,21 @@ func (s sources) find(d *draft) *draft {
 func (r *reading) addParts(d *draft, inherited alternatives) {
 	all, count := alternatives{}, 1
 	maps.Copy(all, inherited)
-	maps.Copy(all, r.alternativesOf(d))
+	own := r.alternativesOf(d)
+	maps.Copy(all, own)
 	for _, list := range all {
 		count = max(count, len(list))
 	}
+	withEnvFiles := r.containersWithEnvFile(d, all)
 	for i := range count {
 		p := &Part{Side: d.side, Name: d.name, Position: d.at, library: d.library, language: r.Language,
 			prefix: d.prefix, isDotNet: d.isDotNet, isInVariables: d.isInVariables,
-			takesProperties: r.takesProperties(d), isPartial: d.isPartial, given: map[string]Value{}}
+			takesProperties: r.takesProperties(d), isPartial: d.isPartial, isInCode: d.isInCode,
+			showsSettings: len(d.candidates) > 0, given: map[string]Value{}}
 		for name, list := range all {
-			p.given[name] = list[min(i, len(list)-1)]
+			v := list[min(i, len(list)-1)]
+			v.isOfTopic = d.side == scan.Topic && own[name] != nil
+			p.given[name] = v
 		}
 		p.isTransactional = p.given[transactionalID].Source == FromFile
 		needsAll := p.isTransactional || p.given[Idempotence].Text == "true"
@@ -211,6 +207,9 @@ func (r *reading) addParts(d *draft, inherited alternatives) {
 			// These are different producers, and the idempotent one is another.
 			p.given[Idempotence] = Value{Text: "false", Source: Implied}
 			p.isTransactional = false
+		}
+		for _, c := range withEnvFiles {
+			p.exposeTo(c)
 		}
 		r.Parts = append(r.Parts, p)
 	}

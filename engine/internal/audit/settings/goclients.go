@@ -68,12 +68,11 @@ var kafkaGo = &library{
 			"kafka.FirstOffset", "earliest", "kafka.LastOffset", "latest"}},
 		{name: "SessionTimeout", setting: Session},
 		{name: "ReadMessage", setting: Commits, isCall: true, means: BeforeWork},
-		{name: "FetchMessage", setting: Commits, isCall: true, means: AfterWork},
 	},
 	defaults: values{Acks: "0", Idempotence: "false", Retries: "9", InFlight: "1",
 		DeliveryTimeout: noLimit, Reset: "earliest", AutoCommit: "false", PollRecords: "1",
 		Session: "30000"},
-	unknown:      []string{Commits}, // until the code shows how it reads
+	unknown:      []string{Commits}, // unless ReadMessage commits for it
 	manyRetries:  "99",
 	maxBackoffMs: 1000,
 	resolveProducer: func(p *Part) {

@@ -65,16 +65,12 @@ func (r codeReader) translateKafkaJS(c *candidate) bool {
 // onlyTopics matches the argument of a subscription that has no other option.
 var onlyTopics = scan.Pattern(`^\{topics?(:(\[[^\]]*\]|[^,]*))?,?\}$`)
 
-// findHiddenKafkaJSOptions covers calls such as send({ topic, ...options }).
-func (r codeReader) findHiddenKafkaJSOptions() {
+// findHiddenSubscriptions keeps the risky default from counting in subscribe({ ...options }).
+func (r codeReader) findHiddenSubscriptions() {
 	for id, b := range r.blocks {
-		if !slices.ContainsFunc(b.Includes, r.isHidden) ||
-			!slices.Contains(r.document(b.Document).libraries, kafkaJS) {
-			continue
-		}
-		setting := values{"send": Acks, "sendBatch": Acks, "subscribe": Reset}[r.methodOf(id)]
-		if setting != "" {
-			r.noteUnread(b.Position, setting, message{
+		if r.methodOf(id) == "subscribe" && slices.ContainsFunc(b.Includes, r.isLoaded) &&
+			slices.Contains(r.document(b.Document).libraries, kafkaJS) {
+			r.noteUnread(b.Position, Reset, message{
 				"This call gets options that we cannot see, so {0} is unknown.",
 				"call นี้รับ option ที่ตัวตรวจมองไม่เห็น จึงไม่รู้ค่าของ {0}"})
 		}

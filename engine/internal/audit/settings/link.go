@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -13,11 +14,15 @@ import (
 
 var linkKey = scan.Pattern(`^(producer|topic|consumer)(\d+)\.([a-z-]+)\.(.*)`)
 
+// codeMarker says that a part was read from source code, so that its link does not pass either.
+const codeMarker = "in.source.code"
+
 // Link returns those properties, and the client to read them with. They have nothing else of the
 // text, not even a topic's name.
 func (s *Settings) Link() (lines []string, client Client) {
 	client = s.Parts[0].Client()
-	isPlain := len(s.Parts) == len(Sides) && s.Of(scan.Consumer)[0].Client() == client
+	isPlain := len(s.Parts) == len(Sides) && s.Of(scan.Consumer)[0].Client() == client &&
+		!slices.ContainsFunc(s.Parts, func(p *Part) bool { return p.isInCode })
 	if !slices.Contains([]Client{Java, Spring, Librdkafka}, client) {
 		client, isPlain = Java, false
 	}
@@ -66,6 +71,8 @@ func (p *Part) properties(prefix string) (lines []string) {
 		switch {
 		case v.Source == Unknown:
 			lines = append(lines, name+"=${unknown}")
+		case v.isProvisional:
+			lines = append(lines, name+"=${unknown:"+v.Text+"}")
 		case p.isSet(k.Name), v.Source == FromFile && k.Name != Idempotence, isOtherDefault,
 			isImpliedByText:
 			lines = append(lines, name+"="+v.Text)
@@ -73,6 +80,9 @@ func (p *Part) properties(prefix string) (lines []string) {
 	}
 	if p.isTransactional {
 		lines = append(lines, prefix+transactionalID+"=hidden")
+	}
+	if p.isInCode {
+		lines = append(lines, prefix+codeMarker+"=true")
 	}
 	if lines == nil { // it only has to show that the part is there
 		markers := map[scan.Side]string{scan.Producer: producerMarker + "=hidden",
@@ -94,6 +104,8 @@ func (r *reading) readLink(c candidate) bool {
 	side, lib := scan.Side(match[1]), findLibrary(Client(match[3]))
 	c.name, c.written = match[4], ""
 	switch {
+	case c.name == codeMarker && (lib != nil || side == scan.Topic):
+		r.draft(cmp.Or(lib, java), side, "link "+match[2], c.Entry).isInCode = true
 	case side == scan.Topic && match[3] == "config" && isOfCluster(c.name):
 		r.takeOfTopic(r.draft(java, side, "link "+match[2], c.Entry), c)
 	case lib != nil && sideOf(c.name) == side:

@@ -33,7 +33,7 @@ func newObjects(blocks []scan.Block, entries []scan.Entry) *objects {
 			o.children[b.Owner] = append(o.children[b.Owner], id)
 		}
 		for _, source := range b.Includes {
-			o.mergedInto[source.Variable] = append(o.mergedInto[source.Variable], id)
+			o.mergedInto[source] = append(o.mergedInto[source], id)
 		}
 	}
 	return o
@@ -71,34 +71,15 @@ var emptyObject = scan.Pattern(`^new |^[A-Z]\w*\(|(^dict|^make|^append|^array|Of
 
 // contents is what a block is built from.
 type contents struct {
-	entries      []scan.Entry // in the order of the text
-	isPartial    bool         // it also takes in settings that are not shown
-	hidesSeveral bool         // it takes them from more than one place
-	isOverridden map[int]bool // by first fragment, the entries that come before such settings
-}
-
-// order is the fragments of the includes through which a setting reaches an object, and then its
-// own. A setting overrides those with a lower order.
-type order []int
-
-func (o order) then(fragment int) order {
-	if len(o) == scan.MaxDepth {
-		return o
-	}
-	return append(slices.Clip(o), fragment)
+	entries   []scan.Entry // in the order of the text
+	isPartial bool         // it also takes in settings that are not shown
 }
 
 // contentsOf visits a block and all that it is built from.
-func (o *objects) contentsOf(start int, isOwn func(int) bool) contents {
-	type visit struct {
-		block int
-		via   order
-	}
-	found := contents{isOverridden: map[int]bool{}}
-	var lastHidden order
-	orders, seen := map[int]order{}, map[int]bool{0: true}
-	for pending := []visit{{start, nil}}; len(pending) > 0; pending = pending[1:] {
-		id, via := pending[0].block, pending[0].via
+func (o *objects) contentsOf(start int, isOwn func(int) bool) (found contents) {
+	seen := map[int]bool{0: true}
+	for pending := []int{start}; len(pending) > 0; pending = pending[1:] {
+		id := pending[0]
 		if seen[id] || !isOwn(id) {
 			continue
 		}
@@ -106,59 +87,31 @@ func (o *objects) contentsOf(start int, isOwn func(int) bool) contents {
 		b := o.blocks[id]
 		o.budget -= 1 + len(o.entries[id]) + len(o.children[id]) + len(b.Uses) + len(b.Includes)
 		if o.budget < 0 {
-			return contents{isPartial: true, isOverridden: map[int]bool{}}
+			return contents{isPartial: true}
 		}
 		isOption := id != start && strings.HasPrefix(b.Head, "kgo.") // kgo.SeedBrokers(list...)
-		for _, source := range b.Includes {
-			at := via.then(source.Fragment)
-			pending = append(pending, visit{source.Variable, at})
-			if isOption || !o.isHidden(source) {
-				continue
-			}
-			object := o.objectOf(id)
-			isItself := source.Variable == object // as in a = a | b
-			addsToLoaded := !isItself && o.blocks[object].IsVariable && o.isLoaded(object)
-			found.hidesSeveral = found.hidesSeveral || found.isPartial || addsToLoaded
+		if !isOption && slices.ContainsFunc(b.Includes, o.isLoaded) {
 			found.isPartial = true
-			if !isItself && slices.Compare(at, lastHidden) > 0 {
-				lastHidden = at
-			}
 		}
-		for _, e := range o.entries[id] {
-			found.entries = append(found.entries, e)
-			orders[e.FirstFragment] = via.then(e.FirstFragment)
-		}
-		for _, next := range slices.Concat(o.children[id], b.Uses) {
-			pending = append(pending, visit{next, via})
-		}
-	}
-	for fragment, at := range orders {
-		found.isOverridden[fragment] = slices.Compare(at, lastHidden) <= 0
+		found.entries = append(found.entries, o.entries[id]...)
+		pending = append(pending, slices.Concat(b.Includes, o.children[id], b.Uses)...)
 	}
 	slices.SortStableFunc(found.entries,
 		func(a, b scan.Entry) int { return a.FirstFragment - b.FirstFragment })
 	return found
 }
 
-// looseContentsOf is for an object that reaches no constructor. The client may get the object
+// isLoosePartial is for an object that reaches no constructor. The client may get the object
 // itself, or one that it is merged into.
-func (o *objects) looseContentsOf(object int) contents {
-	isAny := func(int) bool { return true }
-	found := o.contentsOf(object, isAny)
-	for _, merge := range o.mergedInto[object] {
-		merged := o.contentsOf(o.objectOf(merge), isAny)
-		found.isPartial = found.isPartial || merged.isPartial
-		for fragment, isOverridden := range merged.isOverridden {
-			found.isOverridden[fragment] = found.isOverridden[fragment] || isOverridden
-		}
+func (o *objects) isLoosePartial(object int) bool {
+	isPartial := func(block int) bool {
+		return o.contentsOf(o.objectOf(block), func(int) bool { return true }).isPartial
 	}
-	return found
+	return isPartial(object) || slices.ContainsFunc(o.mergedInto[object], isPartial)
 }
 
-// isHidden is also true for variable 0, which has no line.
-func (o *objects) isHidden(source scan.Include) bool { return o.isLoaded(source.Variable) }
-
 // isLoaded reports whether a variable starts with settings that the code does not show.
+// That is also true of variable 0, which has no line.
 func (o *objects) isLoaded(variable int) bool {
 	b := o.blocks[variable]
 	return b.Line == 0 || !o.startsObject(b.Value)

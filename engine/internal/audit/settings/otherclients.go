@@ -46,11 +46,11 @@ func (r *reading) findOtherClients() {
 	for _, code := range r.text.Code {
 		doc := r.document(code.Document)
 		at, isAboutKafka := firstMatch(code, kafkaInCode())
-		isData := hasClient && languageOf(code.File) == ".json" // probably that client's own
+		isOwnData := hasClient && languageOf(code.File) == ".json" // probably that client's own
 		if doc.isTerraform {
 			continue
 		}
-		if isAboutKafka && !doc.hasClient && !isData && slices.Contains(doc.libraries, otherClient) {
+		if isAboutKafka && !doc.hasClient && !isOwnData && slices.Contains(doc.libraries, otherClient) {
 			r.addOtherClient(at, code.Text, !hasClient && !doc.hasTopic)
 		}
 	}

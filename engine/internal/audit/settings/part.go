@@ -31,6 +31,9 @@ type Part struct {
 	takesProperties bool // in new lines beside its own
 	isTransactional bool
 	isPartial       bool // it also gets settings that the input does not show
+	showsSettings   bool // of its own
+	isInCode        bool
+	confirmed       []string // the settings for which the user has given a value
 
 	warnings []Warning
 	refused  string
@@ -119,9 +122,11 @@ func (p *Part) clone() *Part {
 
 // fingerprint is the same for parts that differ only in their names and lines.
 func (p *Part) fingerprint() string {
-	words := []string{string(p.Client()), strconv.FormatBool(p.isTransactional)}
+	words := []string{string(p.Client()), strconv.FormatBool(p.isTransactional),
+		strconv.FormatBool(p.isInCode)}
 	for _, k := range p.Keys() {
-		words = append(words, k.Name, p.Text(k.Name), string(p.Values[k.Name].Source))
+		words = append(words, k.Name, p.Text(k.Name), string(p.Values[k.Name].Source),
+			strconv.FormatBool(p.IsProvisional(k.Name)))
 	}
 	return strings.Join(words, " ")
 }

@@ -55,6 +55,15 @@ func (r *reading) indexVariables(entries []scan.Entry) {
 
 // expand resolves a setting's value that is one placeholder, from the other entries.
 func (r *reading) expand(e scan.Entry, setting string) (string, origin) {
+	e, from := r.follow(e, setting)
+	if e.IsComputed || len(e.Value) > scan.MaxKeyLength || otherPlaceholder().MatchString(e.Value) {
+		return "", unresolved
+	}
+	return strings.TrimSpace(e.Value), from
+}
+
+// follow returns the entry at the end of a chain of placeholders.
+func (r *reading) follow(e scan.Entry, setting string) (scan.Entry, origin) {
 	from := literal
 	for range maxHops {
 		match := placeholderIn(e)
@@ -68,8 +77,5 @@ func (r *reading) expand(e scan.Entry, setting string) (string, origin) {
 			e.Value, from = match[3], fallback
 		}
 	}
-	if e.IsComputed || len(e.Value) > scan.MaxKeyLength || otherPlaceholder().MatchString(e.Value) {
-		return "", unresolved
-	}
-	return strings.TrimSpace(e.Value), from
+	return e, from
 }

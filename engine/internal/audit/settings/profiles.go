@@ -79,7 +79,8 @@ func (r *reading) chooseProfiles(entries []scan.Entry, chosen string) ([]scan.En
 	}
 	applies[""] = true
 	isInactive := func(e scan.Entry) bool { return !applies[r.conditionOf(e)] }
-	isUndecided := chosen == "" && slices.Equal(choice.Chosen, []string{"default"})
+	isUndecided := r.isProfileProvisional ||
+		chosen == "" && slices.Equal(choice.Chosen, []string{"default"})
 	for _, e := range entries {
 		if isInactive(e) {
 			r.noteInactive(e, isUndecided)
@@ -109,7 +110,8 @@ func (r *reading) activeProfiles(base []scan.Entry, c Choice) []string {
 		winner := r.variables[squash(key)]
 		for _, e := range base { // a list has several entries
 			if e.Key == winner.Key && e.Document == winner.Document && len(active) < maxListed {
-				text, _ := r.expand(e, "")
+				text, from := r.expand(e, "")
+				r.isProfileProvisional = r.isProfileProvisional || from == fallback && c.Chosen == nil
 				active = append(active, profileName().FindAllString(text, maxListed)...)
 			}
 		}

@@ -10,14 +10,13 @@ import (
 // candidate is an entry that sets a known setting, unless another outranks it.
 type candidate struct {
 	scan.Entry
-	name            string
-	written         string // its name in the text, for a remedy
-	rank            int
-	isConverted     bool // by Spring, which takes more spellings than the client
-	isImplied       bool // by a call that leaves it out
-	mayBeOverridden bool
-	hasOwnPrefix    bool // of the application, which may have one for each producer
-	isUnknownName   bool // to librdkafka, which refuses it
+	name          string
+	written       string // its name in the text, for a remedy
+	rank          int
+	isConverted   bool // by Spring, which takes more spellings than the client
+	isImplied     bool // by a call that leaves it out
+	hasOwnPrefix  bool // of the application, which may have one for each producer
+	isUnknownName bool // to librdkafka, which refuses it
 }
 
 func newCandidate(e scan.Entry) candidate {
@@ -31,17 +30,19 @@ type reading struct {
 	dropsStaleChoices bool
 
 	// What is known before the entries are read.
-	chosen          *library // by the user, or nil
-	main            *library // for properties that do not say whose they are
-	documents       map[int]*document
-	hasCode         map[string]bool       // by file
-	variables       map[string]scan.Entry // for placeholders, by squashed key
-	isReferenced    map[string]bool       // by a placeholder
-	connectors      map[scope]*draft
-	topicBlocks     map[int]*draft
-	hasApplications bool // several of Spring
-	hasBroker       bool
-	hasSmallRye     bool
+	chosen               *library // by the user, or nil
+	main                 *library // for properties that do not say whose they are
+	documents            map[int]*document
+	hasCode              map[string]bool       // by file
+	variables            map[string]scan.Entry // for placeholders, by squashed key
+	isReferenced         map[string]bool       // by a placeholder
+	connectors           map[scope]*draft
+	topicBlocks          map[int]*draft
+	hasApplications      bool // several of Spring
+	hasBroker            bool
+	hasSmallRye          bool
+	containers           []*container
+	isProfileProvisional bool // a placeholder's default has chosen it
 
 	// What the entries give.
 	drafts     []*draft
@@ -73,6 +74,7 @@ func interpret(text scan.Result, o Options) (*Settings, error) {
 		return nil, err
 	}
 	r.indexVariables(entries)
+	r.findContainers(entries)
 	r.readEntries(entries)
 	r.dropFalseProducers()
 	r.addImpliedClients()

@@ -25,9 +25,11 @@ func (p *Part) resolve() {
 		p.resolveProducer()
 	case scan.Consumer:
 		p.resolveConsumer()
+		p.doubtManualCommit()
 	}
 	for _, k := range allKeys {
-		if v := p.Values[k.Name]; v.Source == Unknown && v.Line > 0 && v.refusal+v.note == "" {
+		if v := p.Values[k.Name]; v.Source == Unknown && v.Line > 0 && v.refusal+v.note == "" &&
+			!v.isManual {
 			p.warn(k.Name, ValueIsUnknown[0], ValueIsUnknown[1], k.Name)
 		}
 	}
@@ -56,6 +58,10 @@ func (p *Part) resolveValue(k Key) {
 func (p *Part) hides(name string) bool {
 	goesWithIdempotence := name == InFlight && p.Client() == Sarama
 	matters := slices.Contains(durabilitySettings, name) || goesWithIdempotence
+	// In code, only a risky default has to be doubted. Any other is safe as written.
+	if p.isInCode && p.showsSettings && !p.library.hasRiskyDefault(name) {
+		matters = false
+	}
 	return p.isPartial && matters && p.CanSet(name) || slices.Contains(p.library.unknown, name)
 }
 

@@ -1,9 +1,9 @@
 // Package settings works out the producers, topics and consumers in scanned text, their settings,
 // and where each value comes from.
 //
-// A value that was not understood is never taken for a default: see unread.go. A text may hold
-// secrets, so nothing leaves this package but valid values of known settings, and the names of
-// topics, channels and profiles.
+// A value that was not understood is never taken for a default: see unread.go. One that was read
+// may still not be the one in effect: see certainty.go. A text may hold secrets, so nothing leaves
+// this package but valid values of known settings, and the names of topics, channels and profiles.
 //
 // If two files, or code and a file, give a setting different values, both are tried. Within one
 // properties file, the last value counts. A topic's own value overrides the broker's default, and
@@ -48,13 +48,18 @@ type Value struct {
 	scan.Position
 	Possible PossibleValue // if it is unknown
 
-	written      string    // the name that the text has for it, if that is no secret
-	line         plainLine // if the value can be replaced in it
-	isAssumption bool      // the user's, which unlike an override gives way to the input
-	isLogged     bool      // so a default is no sign that somebody has set it
-	isCustom     bool      // it is certainly set, but to a name that only the brokers may know
-	refusal      string    // why the client would not start with what the text has
-	note         string    // a warning that an override makes void
+	written       string      // the name that the text has for it, if that is no secret
+	line          plainLine   // if the value can be replaced in it
+	isAssumption  bool        // the user's, which unlike an override gives way to the input
+	container     containerID // in whose environment it is set, if any
+	isProvisional bool        // the environment may replace it
+	isOfTopic     bool        // a topic's own, and not the brokers' default
+	isManual      bool        // it is the order of a manual commit, which needs no warning
+	isInEnvFile   bool        // it is unknown, because an unread file of variables may have it
+	isLogged      bool        // so a default is no sign that somebody has set it
+	isCustom      bool        // it is certainly set, but to a name that only the brokers may know
+	refusal       string      // why the client would not start with what the text has
+	note          string      // a warning that an override makes void
 }
 
 // Warning is about a setting, a line, both or neither.
@@ -89,14 +94,13 @@ type Options struct {
 
 // Settings are those in effect.
 type Settings struct {
-	Parts         []*Part // at least one for each of Sides, in that order
-	Warnings      []Warning
-	Caveats       []Caveat
-	Choices       []Choice
-	Refused       string // why a client would not start, or ""
-	Recognised    bool   // at least one setting, client or broker
-	HasSourceCode bool   // of a client
-	Language      language
+	Parts      []*Part // at least one for each of Sides, in that order
+	Warnings   []Warning
+	Caveats    []Caveat
+	Choices    []Choice
+	Refused    string // why a client would not start, or ""
+	Recognised bool   // at least one setting, client or broker
+	Language   language
 
 	untested values // the least of each of untestedRisks, for a link
 	lines    scan.Lines
@@ -142,7 +146,11 @@ func Read(files []scan.File, o Options) (*Settings, error) {
 	s.override(overrides)
 	s.assume(assumed)
 	for i, p := range s.Parts {
-		s.Parts[i] = p.Apply(o.Measures)
+		p = p.Apply(o.Measures)
+		if slices.Contains(o.Measures, Commits) && p.IsOpen(Commits) { // the measure says when
+			p = p.With(values{Commits: AfterWork})
+		}
+		s.Parts[i] = p
 	}
 	// A measure replaces the value that a caveat is about.
 	s.Caveats = slices.DeleteFunc(s.Caveats,
@@ -213,6 +221,11 @@ func (s *Settings) mergeEqualParts() {
 
 // summarise collects the warnings and the first refusal of all parts.
 func (s *Settings) summarise() {
+	if s.Recognised && s.Has(scan.Topic) && !slices.ContainsFunc(clientSides, s.Has) {
+		s.addCaveat(Remark, "", scan.Position{},
+			"No client was checked: the input has only brokers or topics.",
+			"ยังไม่ได้ตรวจ client เพราะข้อมูลมีแค่ broker หรือ topic")
+	}
 	s.sortCaveats()
 	for _, first := range s.Parts {
 		for _, p := range first.Equal {

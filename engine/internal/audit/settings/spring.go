@@ -48,7 +48,7 @@ var springSides = map[string]scan.Side{"producer": scan.Producer, "template": sc
 
 // applicationOf tells Spring applications apart, by their folders or their containers.
 func applicationOf(e scan.Entry) string {
-	folder, name := path.Split(strings.ReplaceAll(e.File, `\`, "/"))
+	folder, name := path.Split(withSlashes(e.File))
 	switch {
 	case e.Form == scan.Variable:
 		return e.File + "#" + itoa(int64(e.Block))

@@ -70,10 +70,15 @@ func (p *Part) IsOpen(name string) bool {
 
 // Assume returns the part as it would be if its open values were some given ones. It leaves out
 // those with which the client would not start, or for which the cluster has too few brokers.
-func (p *Part) Assume(assumed values) *Part {
+func (p *Part) Assume(assumed values) *Part { return p.assumeWhere(p.IsOpen, assumed) }
+
+// AssumeWorst is like Assume, but also replaces provisional values.
+func (p *Part) AssumeWorst(worst values) *Part { return p.assumeWhere(p.IsUncertain, worst) }
+
+func (p *Part) assumeWhere(isReplaced func(name string) bool, assumed values) *Part {
 	var pending []string
 	for _, name := range slices.Sorted(maps.Keys(assumed)) {
-		if p.IsOpen(name) {
+		if isReplaced(name) {
 			pending = append(pending, name)
 		}
 	}

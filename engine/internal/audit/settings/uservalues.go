@@ -46,33 +46,35 @@ func (s *Settings) override(overrides values) {
 					k.Name, text, shown)
 			}
 		}
-		s.Parts[i] = p.With(overrides)
+		s.Parts[i] = p.With(overrides).confirm(overrides)
 	}
 }
 
-// CanAssume reports whether an assumption would fill in a value, and hide no risk by that.
+// CanAssume reports whether an assumption would fill in or confirm a value, and hide no risk.
 func (p *Part) CanAssume(name, text string) bool {
 	given := p.given[name]
 	isMissing := given.Source == "" || given.Source == Default
 	isUnreadable := given.Source == Unknown && given.refusal == ""
+	isUnconfirmed := p.IsProvisional(name) || p.IsAsWritten(name)
 	shown, _ := p.shown(name)
-	return keyOf(name).part() == p.Side && (isMissing && p.CanSet(name) || isUnreadable) &&
-		!isRiskier(name, shown, text)
+	return keyOf(name).part() == p.Side && !isRiskier(name, shown, text) &&
+		(isMissing && p.CanSet(name) || isUnreadable || isUnconfirmed)
 }
 
 func (s *Settings) assume(assumed values) {
 	// An assumption that answers a question is not meant for the parts that have a known default.
 	isAnswer := map[string]bool{}
 	for name := range assumed {
-		isAnswer[name] = slices.ContainsFunc(s.Parts, func(p *Part) bool { return p.IsOpen(name) })
+		isAnswer[name] = slices.ContainsFunc(s.Parts, func(p *Part) bool { return p.IsUncertain(name) })
 	}
 	for i, p := range s.Parts {
 		filled := values{}
 		for _, k := range allKeys {
 			text, isAssumed := assumed[k.Name]
+			isMeant := p.IsUncertain(k.Name) || p.IsAsWritten(k.Name) || !isAnswer[k.Name]
 			switch shown, at := p.shown(k.Name); {
 			case !isAssumed, p.Values[k.Name].Source == FromFlag:
-			case p.CanAssume(k.Name, text) && (p.IsOpen(k.Name) || !isAnswer[k.Name]):
+			case p.CanAssume(k.Name, text) && isMeant:
 				filled[k.Name] = text
 				s.noteAssumption(p, k.Name, text)
 			case isRiskier(k.Name, shown, text):
@@ -81,18 +83,18 @@ func (s *Settings) assume(assumed values) {
 					"{0}={1} ที่คุณสมมติไว้ไม่ได้แทนค่า {2} ซึ่งเสี่ยงกว่า", k.Name, text, shown)
 			}
 		}
-		s.Parts[i] = p.fillIn(filled)
+		s.Parts[i] = p.fillIn(filled).confirm(filled)
 	}
 }
 
 func (s *Settings) noteAssumption(p *Part, name, text string) {
 	old := p.Values[name]
 	s.Recognised = s.Recognised || old.Source == Unknown
-	if old.Source == Unknown && old.Line > 0 {
+	if (old.Source == Unknown || old.isProvisional) && old.Line > 0 {
 		s.addCaveat(Remark, name, old.Position,
 			"We cannot tell the value here, so we used your assumption {0}={1}.",
 			"บอกค่าตรงนี้ไม่ได้ จึงใช้ {0}={1} ตามที่คุณสมมติ", name, text)
-	} else if p.brokers.count > 0 {
+	} else if p.brokers.count > 0 && old.Source != FromFile {
 		s.addCaveat(Remark, name, p.brokers.at,
 			"These brokers do not set {0}, so your assumption of {1} holds only if you set it elsewhere.",
 			"broker ชุดนี้ไม่ได้ตั้ง {0} ค่า {1} ที่คุณสมมติจึงจริงก็ต่อเมื่อไปตั้งไว้ที่อื่น", name, text)

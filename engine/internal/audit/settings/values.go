@@ -84,7 +84,10 @@ func (r *reading) replace(k Key, old, v Value) Value {
 
 func distinct(all []Value) (kept []Value) {
 	for _, v := range all {
-		if slices.ContainsFunc(kept, func(other Value) bool { return other.Text == v.Text }) {
+		isSame := func(other Value) bool {
+			return other.Text == v.Text && other.isProvisional == v.isProvisional
+		}
+		if slices.ContainsFunc(kept, isSame) {
 			continue
 		}
 		if len(kept) == maxAlternatives-1 {
@@ -134,6 +137,9 @@ func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 	v := Value{Source: Unknown, Position: c.Position, written: c.written,
 		isLogged: c.Form == scan.Logged}
 	text, origin := r.expand(c.Entry, k.Name)
+	if holder, _ := r.follow(c.Entry, k.Name); holder.Form == scan.Variable {
+		v.container = containerOf(holder)
+	}
 	if c.isConverted || k.Name == ackMode {
 		text = convertAsSpring(k, text)
 	} else if (lib == librdkafka || lib == otherClient) && k.isOfClient() {
@@ -152,12 +158,14 @@ func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 		}
 		if c.isImplied {
 			v.Source = Implied
-		} else if c.mayBeOverridden {
-			v.Source, v.note = Unknown, l.Say("Settings that we cannot see may override this {0}.",
-				"ค่า {0} นี้อาจถูก override ด้วย setting ที่ตัวตรวจมองไม่เห็น", k.Name)
 		} else if origin == fallback {
+			v.isProvisional = true
 			v.note = l.Say("{0}={1} is a placeholder's default. The environment may override it.",
 				"{0}={1} เป็นค่า default ของ placeholder ซึ่งอาจถูก override ด้วย env", k.Name, parsed)
+		} else if r.isProfileProvisional && r.conditionOf(c.Entry) != "" {
+			v.isProvisional = true
+			v.note = l.Say("{0}={1} needs a profile that is only a placeholder's default.",
+				"{0}={1} อยู่ใน profile ที่เป็นแค่ค่า default ของ placeholder", k.Name, parsed)
 		}
 	case k.Name == RemoteAssignor:
 		v.isCustom = true
