@@ -48,6 +48,11 @@ func (r *report) wayToValuesInEffect(p *settings.Part) string {
 			`lists its settings under "{0}" when it starts.`,
 			`ถ้าต้องการคำตอบที่แน่นอน ให้ตรวจ log ของ client แทน code เมื่อเปิดระดับ INFO `+
 				`client จะแสดง setting ใต้ "{0}" ตอน start`, heading)
+	case p.Client() == settings.Librdkafka:
+		return say(`For a real answer, check the client's log instead of the code. With debug=conf, `+
+			`it lists its settings under "Client configuration:" when it starts.`,
+			`ถ้าต้องการคำตอบที่แน่นอน ให้ตรวจ log ของ client แทน code เมื่อตั้ง debug=conf `+
+				`client จะแสดง setting ใต้ "Client configuration:" ตอน start`)
 	}
 	return say("We cannot read this client's log ({0}). For a real answer, print the options that "+
 		"it gets at run time, and compare them with the values that we read.",

@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/engine/internal/audit/judge"
 	"kaenlog/engine/internal/audit/scan"
+	"kaenlog/engine/internal/audit/search"
 	"kaenlog/engine/internal/audit/settings"
 	"kaenlog/engine/internal/text/jsonenc"
 )
@@ -29,7 +30,7 @@ func (r *report) pageJSON() object {
 	return object{"headline", r.headline(), "advice", r.advice(), "bounds", r.bounds(),
 		"fix", r.groupJSON(judge.Fix), "remedy", r.remedyJSON(),
 		"undecided", r.groupJSON(judge.Undecided), "questions", asked,
-		"asWritten", r.groupJSON(judge.AsWritten), "realAnswer", r.realAnswer(),
+		"asWritten", r.asWrittenJSON(),
 		"careful", r.groupJSON(judge.Careful), "parts", parts, "choices", r.choicesJSON(),
 		"caveats", groupedJSON(r.caveats()), "warnings", groupedJSON(r.pageWarnings()),
 		"marks", r.marksJSON(), "link", link, "client", string(client)}
@@ -38,7 +39,7 @@ func (r *report) pageJSON() object {
 func (r *report) groupJSON(g judge.Group) (all jsonenc.List) {
 	for _, o := range r.group(g) {
 		var finding any
-		if g == judge.Fix || g == judge.Careful {
+		if g != judge.Undecided {
 			f := shownVerdict(o).Finding(r.Language)
 			finding = object{"story", r.story(o.Problem, f), "script", f.Script,
 				"keyEvent", problems[o.Problem].keyEvent}
@@ -48,6 +49,20 @@ func (r *report) groupJSON(g judge.Group) (all jsonenc.List) {
 			"doubt", r.doubt(o), "finding", finding})
 	}
 	return all
+}
+
+// asWrittenJSON is null while a loss may still be found, and beside one, where "safe" would mislead.
+func (r *report) asWrittenJSON() any {
+	isLossFound := r.outcome(search.Lost).Group == judge.Fix ||
+		r.outcome(search.Skipped).Group == judge.Fix
+	if !r.isFinal || isLossFound || r.group(judge.AsWritten) == nil {
+		return nil
+	}
+	var titles []string
+	for _, o := range r.group(judge.AsWritten) {
+		titles = append(titles, r.title(o.Problem))
+	}
+	return object{"advice", r.realAnswer(), "problems", titles}
 }
 
 func linesJSON(all []scan.Position) (lines jsonenc.List) {

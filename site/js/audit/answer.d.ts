@@ -31,6 +31,8 @@ export interface Report {
   /** the problems whose verdict depends on the questions */
   undecided: Problem[];
   questions: Question[];
+  /** for source code: how to get a real answer, and the titles of the problems not found */
+  asWritten: { advice: string[], problems: string[] } | null;
   careful: Problem[];
 
   /** producers, then topics, then consumers; equal ones are listed once */

@@ -42,6 +42,5 @@ enable.idempotence=true
 replication.factor=3
 min.insync.replicas=2
 # consumer
-enable.auto.commit=false
 auto.offset.reset=earliest`,
 };

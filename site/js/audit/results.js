@@ -1,4 +1,4 @@
-// The answer: a headline, the three groups of problems, and the bounds of the search.
+// The answer: a headline, the groups of problems, and the bounds of the search.
 
 import { CODE, Disclosure, button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
@@ -70,7 +70,8 @@ export class ResultsView {
       !isStale && report && report.caveats.length > 0 && warningsView(this.paste, report.caveats),
       this.changesView(),
       report && h("div", { class: "groups" },
-        this.fixGroup(report), this.undecidedGroup(report), this.carefulGroup(report)),
+        this.fixGroup(report), this.undecidedGroup(report), this.asWrittenGroup(report),
+        this.carefulGroup(report)),
       progressView(audit)),
     !isStale && report?.bounds && h("p", { class: "bounds" }, icon("search", 16), report.bounds));
   }
@@ -107,6 +108,14 @@ export class ResultsView {
         undecided.map(({ id, doubt }) => doubt && h("li", { key: id, class: "problem" }, doubt))),
       undecided.length > 0 && h("small", null, t("audit.depends"), " ",
         undecided.map(({ title }) => title).join(" · ")));
+  }
+
+  /** @param {Report} report */
+  asWrittenGroup({ asWritten }) {
+    const { t } = this.audit;
+    return asWritten && groupView("as-written", [icon("search"), t("audit.as-written")],
+      h("ul", null, asWritten.advice.map((text) => h("li", { class: "problem" }, text))),
+      h("small", null, t("audit.not-found"), " ", asWritten.problems.join(" · ")));
   }
 
   /** @param {Report} report */

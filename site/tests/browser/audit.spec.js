@@ -10,6 +10,8 @@ import { languages, listen, test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { resize } from "../support/resize.js";
 
+const CAREFUL_TOPIC = "Topic: a  ReplicationFactor: 3  Configs: min.insync.replicas=2";
+
 const open = (page, site, hash = "") => openAudit(page, `${site.url}en/check.html${hash}`);
 const unfold = (page, key) => page.locator("summary", { hasText: text("en", key) }).click();
 
@@ -79,6 +81,28 @@ test("a remedy for code is in words, with nothing to copy", async ({ page, site 
   await button("audit.example.go").click();
   await expect(remedy).toContainText("Set RequiredAcks to kafka.RequireAll.");
   await expect(remedy.getByRole("insertion").or(button("copy.button", remedy))).toHaveCount(0);
+});
+
+test("safe code is only safe as written, and raises no question", async ({ page, site }) => {
+  const { paste, headline, asWritten, undecided, finished } = await open(page, site);
+  await paste.fill(`p.put("acks", "all");\n${CAREFUL_TOPIC}`);
+  await finished();
+  await expect(headline).toHaveText(/^Safe as written/);
+  await expect(asWritten).toContainText("ProducerConfig values:");
+  await expect(undecided).toBeHidden();
+});
+
+test("a manual commit is asked about once, and not after a remedy", async ({ page, site }) => {
+  const { button, paste, headline, undecided } = await open(page, site);
+  await paste.fill(`enable.auto.commit=false\nauto.offset.reset=earliest\n${CAREFUL_TOPIC}`);
+  await expect(undecided.getByRole("heading", { level: 4 })).toHaveText([/When does the consumer/]);
+  await undecided.getByRole("button", { name: "after the work" }).click();
+  await expect(headline).toHaveText(/^We found no way/);
+  await button("audit.edit").click();
+  await paste.fill(`enable.auto.commit=false\n${CAREFUL_TOPIC}`);
+  await button("audit.try").click();
+  await expect(headline).toHaveText(/^We found no way/);
+  await expect(undecided).toBeHidden();
 });
 
 test("a paste folds when the reader is done, and not while typing", async ({ page, site }) => {

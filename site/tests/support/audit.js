@@ -26,6 +26,7 @@ export async function openAudit(page, url, lang = "en") {
     fix,
     headline: verdicts.getByRole("heading", { level: 2 }),
     undecided: byRole("group", "audit.undecided"),
+    asWritten: byRole("group", "audit.as-written"),
     remedy: fix.getByRole("group").filter({ has: button("audit.try") }),
     paste: byRole("textbox", "audit.paste"),
     listing: byRole("list", "audit.paste"),

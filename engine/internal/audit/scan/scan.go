@@ -56,7 +56,7 @@ const (
 	Property Form = iota
 	YAML
 	Variable   // of the environment
-	Logged     // by a client or a broker, which lists its defaults too
+	Logged     // by a client or a broker
 	Tool       // in the arguments or the output of one of Kafka's
 	Literal    // in code, with a string or one of Java's constants as its name
 	Identifier // in code, with a field or a keyword argument as its name
@@ -81,16 +81,17 @@ const (
 // Entry is a name with a value. Either may be a secret.
 type Entry struct {
 	Position
-	Key, Value    string // nested keys are joined by dots
-	IsComputed    bool   // so Value is at most an expression
-	IsConditional bool   // it applies only if a branch is taken
-	IsItem        bool   // of a YAML list
-	Form          Form
-	Side          Side
-	Topic         string
-	Service       string // of a Compose file
-	Document      int    // the same for all entries of one
-	Block         int
+	Key, Value     string // nested keys are joined by dots
+	IsComputed     bool   // so Value is at most an expression
+	IsConditional  bool   // it applies only if a branch is taken
+	IsItem         bool   // of a YAML list
+	IsOfLibrdkafka bool   // in a log, which lists only what differs from the defaults
+	Form           Form
+	Side           Side
+	Topic          string
+	Service        string // of a Compose file
+	Document       int    // the same for all entries of one
+	Block          int
 
 	FirstFragment, LastFragment int // those that it was read from
 }
@@ -139,6 +140,7 @@ func Read(files []File) (Result, error) {
 		s.file = f.Name
 		text := decode(f.Data)
 		s.Lines[f.Name] = strings.Split(text, "\n")
+		s.hasClientLog, s.dumps = clientLogHeading().MatchString(text), map[string]int{}
 		s.scan(text, 1)
 	}
 	return s.Result, s.err
@@ -154,7 +156,9 @@ type scanner struct {
 	service             string
 	hasServers          bool // the document has bootstrap.servers
 	isConditional       bool
-	topic               string // the last that a tool has named
+	topic               string         // the last that a tool has named
+	hasClientLog        bool           // the file lists the settings of a running client
+	dumps               map[string]int // the block of each librdkafka client in the file, by its name
 
 	nodes, bytes, depth int // of expanded YAML
 }
@@ -167,8 +171,8 @@ func (s *scanner) scan(text string, first int) {
 	s.nextDocument()
 	lines := strings.Split(text, "\n")
 	code := make([]string, len(lines)) // the others stay blank, which keeps the line numbers
-	readers := []reader{s.readGap, s.readLog, s.readDescription, s.readYAML, s.readCommand,
-		s.readVariable, s.readProperty}
+	readers := []reader{s.readGap, s.readLog, s.readLibrdkafkaDump, s.skipLogMessage,
+		s.readDescription, s.readYAML, s.readCommand, s.readVariable, s.readProperty}
 	for i, n := 0, 0; i < len(lines) && s.err == nil; i += n {
 		for _, read := range readers {
 			if n = read(lines[i:], first+i); n > 0 {

@@ -14,7 +14,7 @@ import (
 var (
 	sourceFile = scan.Pattern(
 		`^\.(java|kts?|scala|groovy|clj|py|[mc]?[jt]sx?|go|rb|php|cs|fs|rs|c|cc|cpp|h|hpp|exs?)$`)
-	dataFile = scan.Pattern(`^\.(json|conf|toml|ini|hcl|tfvars|xml|properties)$`)
+	dataFile = scan.Pattern(`^\.(json|conf|toml|ini|hcl|tfvars|xml|properties|log)$`)
 
 	// jsonText matches a text that has only strings, numbers, constants and JSON's punctuation.
 	jsonText = scan.Pattern(`^\s*[{\[]([\s{}\[\]:,.\d-]|"([^"\\]|\\.)*"|true|false|null)*$`)

@@ -123,7 +123,7 @@ func (r *reading) detectClients(entries []scan.Entry) {
 		}
 	}
 	hasOwnNames := slices.ContainsFunc(entries,
-		func(e scan.Entry) bool { return isOnlyOfLibrdkafka(e.Key) })
+		func(e scan.Entry) bool { return isOnlyOfLibrdkafka(e.Key) && !e.IsOfLibrdkafka })
 	switch {
 	case isUsed[spring]:
 		r.main = spring

@@ -165,7 +165,9 @@ func (r *reading) readProperty(c candidate) bool {
 		if c.Form == scan.YAML && !doc.isList {
 			owner.block = 0 // nested keys are still one file
 		}
-		if doc.isOfStreams && r.chosen == nil {
+		if c.IsOfLibrdkafka {
+			lib = librdkafka
+		} else if doc.isOfStreams && r.chosen == nil {
 			lib = otherClient
 		} else if c.Form == scan.Logged && !lib.isJava {
 			lib = java

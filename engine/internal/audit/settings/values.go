@@ -40,7 +40,8 @@ func (r *reading) alternativesOf(d *draft) alternatives {
 // replaces reports whether a candidate is known to override an earlier one of the same rank.
 func (r *reading) replaces(c, earlier candidate) bool {
 	switch {
-	case c.Form.IsCode() || earlier.Form.IsCode(), c.hasOwnPrefix && c.Key != earlier.Key:
+	case c.Form.IsCode() || earlier.Form.IsCode(), c.hasOwnPrefix && c.Key != earlier.Key,
+		c.IsOfLibrdkafka: // each of its topics may have other settings
 		return false
 	case c.Form == scan.Tool && earlier.Form == scan.Tool: // a topic is created, and then altered
 		return c.File == earlier.File && c.Topic != "" && c.name != Replicas
@@ -135,7 +136,7 @@ func (r *reading) withConditional(lib *library, k Key, all, conditional []Value)
 func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 	l := r.Language
 	v := Value{Source: Unknown, Position: c.Position, written: c.written,
-		isLogged: c.Form == scan.Logged}
+		isLogged: c.Form == scan.Logged && !c.IsOfLibrdkafka}
 	text, origin := r.expand(c.Entry, k.Name)
 	if holder, _ := r.follow(c.Entry, k.Name); holder.Form == scan.Variable {
 		v.container = containerOf(holder)
