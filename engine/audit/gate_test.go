@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	gate        = "--fail-on lost --strict "
+	gate        = "--fail-on lost "
 	assumeTopic = "--assume replication.factor=3 --assume min.insync.replicas=2 "
 
 	carefulTopic = "replication.factor=3\nmin.insync.replicas=2\n"
@@ -99,13 +99,14 @@ func TestAnAssumptionFillsInGapsAndHidesNoRisk_CI(t *testing.T) {
 	})
 }
 
-func TestAFailedExportFailsTheStrictGate(t *testing.T) {
+func TestAFailedExportFailsTheGate(t *testing.T) {
 	const beside = carefulTopic + "\n==\n"
 	checkGates(t, []gateCase{
 		{beside, gate, 1, "We cannot tell, because a file has no values."},
 		{beside + "# a heading\n", gate, 1, "no values in 2"},
 		{beside + "Error while executing topic command : Timed out", gate, 1, "no values in 2"},
-		{beside, "--fail-on lost", 0, "no values in 2 (--strict"},
+		{beside, "", 0, "no values in 2 (--strict"},
+		{beside, "--strict", 1, "no values in 2"},
 		{beside + "terraform {\n  backend \"s3\" {}\n}", gate, 0, "We found no setting"},
 		{beside + "server.port=80", gate, 0, "2:1: We found no setting"},
 	})
@@ -132,15 +133,16 @@ func TestAnUndecidedProblemIsNotAlsoFound_CI(t *testing.T) {
 func TestRetriesThatMayEndBeforeAnElectionAreNotCleared_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const (
-		flags  = assumeTopic + "--strict --fail-on failed"
-		sarama = newSarama + "c.Producer.RequiredAcks = -1\nc.Producer.Retry.Max = "
+		flags     = assumeTopic + "--fail-on failed"
+		asWritten = "cannot tell from source code: failed"
+		sarama    = newSarama + "c.Producer.RequiredAcks = -1\nc.Producer.Retry.Max = "
 	)
 	checkGates(t, []gateCase{
 		{sarama + "8", flags, 1, "1:4: Sarama may run out of retries (8)"},
-		{sarama + "8\nc.Producer.Retry.Backoff = 2 * time.Second", flags, 0, "first look"},
-		{sarama + "100", flags, 0, ""},
+		{sarama + "8\nc.Producer.Retry.Backoff = 2 * time.Second", flags, 1, asWritten},
+		{sarama + "100", flags, 1, asWritten},
 		{"w := &kafka.Writer{RequiredAcks: -1}", flags, 1, "cannot tell: failed"},
-		{"w := &kafka.Writer{RequiredAcks: -1, MaxAttempts: 20}", flags, 0, ""},
+		{"w := &kafka.Writer{RequiredAcks: -1, MaxAttempts: 20}", flags, 1, asWritten},
 		{"retries=8", flags, 0, ""},
 	})
 }

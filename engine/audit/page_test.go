@@ -21,6 +21,7 @@ type answer struct {
 		ID      string
 		Finding struct{ Script, KeyEvent string }
 	}
+	AsWritten *struct{ Advice, Problems []string }
 	Remedy    *change
 	Questions []struct{ Answers []change }
 }
@@ -105,6 +106,38 @@ func TestAnAnswerAndThenTheRemedyLeaveNothingToFix_CI(t *testing.T) {
 	a = ask(text, slices.Concat(pairs, asPairs(a.Remedy.Request))...)
 	if a.Headline != "We found no way to lose a record." || a.Progress != nil {
 		t.Errorf("the remedy, which has been searched, gives %+v", a)
+	}
+}
+
+func TestSourceCodeIsOnlySafeAsWrittenAlsoInALinkAndAfterARemedy_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	ask := openPage(t)
+	safe := finish(ask, `p.put("acks", "all"); p.putAll(x);`+"\n"+describedTopic)
+	linked := finish(ask, strings.Join(safe.Link, "\n"), "client=java")
+	risky := `p.put("acks", "1");` + "\n" + describedTopic
+	found := finish(ask, risky)
+	if found.AsWritten != nil {
+		t.Errorf("a loss is called safe in %+v", found)
+	}
+	for _, a := range []answer{safe, linked, finish(ask, risky, asPairs(found.Remedy.Request)...)} {
+		if !strings.HasPrefix(a.Headline, "Safe as written") || a.AsWritten == nil ||
+			len(a.Questions) > 0 {
+			t.Errorf("got %+v", a)
+		}
+	}
+}
+
+func TestARemedyForAConsumerAnswersWhenItCommits_CI(t *testing.T) {
+	testtier.Require(t, testtier.CI)
+	ask := openPage(t)
+	for _, consumer := range []string{"enable.auto.commit=false",
+		"enable.auto.offset.store=true\nauto.offset.reset=earliest", "AIOKafkaConsumer('t')"} {
+		text := consumer + "\n" + describedTopic
+		remedy := finish(ask, text).Remedy
+		a := finish(ask, text, asPairs(remedy.Request)...)
+		if len(a.Fix)+len(a.Questions) > 0 {
+			t.Errorf("%q: %v leaves %+v", consumer, remedy, a)
+		}
 	}
 }
 

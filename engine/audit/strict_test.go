@@ -64,8 +64,9 @@ func (in lossy) rewrite(t *rapid.T) string {
 		`x: "%s=%s"`, "put %[2]s in %[1]s", "| %s | %s |", ":%s => %s"), name, value)
 }
 
-// passesStrictly is klog audit --faults 1 --fail-on lost --strict, without repeating a search.
-func passesStrictly(searcher *search.Searcher, in lossy, line string) bool {
+// isCalledSafe reports whether klog audit --faults 1 --fail-on lost passes, or says "Safe as
+// written". It repeats no search.
+func isCalledSafe(searcher *search.Searcher, in lossy, line string) bool {
 	s, err := settings.Read([]scan.File{{Name: "a",
 		Data: []byte(strings.Replace(in.around, "@", line, 1))},
 		{Name: "cluster", Data: files["cluster"].Data}}, settings.Options{})
@@ -77,20 +78,20 @@ func passesStrictly(searcher *search.Searcher, in lossy, line string) bool {
 		j := judge.Judge{Settings: s, Searcher: searcher}
 		r.outcomes = j.Assess(r.asked, 1)
 	}
-	status, _ := r.exit(true)
-	return status == 0
+	status, _ := r.exit(false)
+	return status == 0 || r.Recognised && r.isLossAsWritten()
 }
 
-func TestStrictNeverPassesALineThatWasNotUnderstood_CI(t *testing.T) {
+func TestALineThatWasNotUnderstoodIsNeverCalledSafe_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	searcher := search.NewSearcher(2, search.Parallel)
 	for _, in := range lossyInputs {
-		if passesStrictly(searcher, in, fmt.Sprintf(in.line, in.name, in.risky)) ||
-			!passesStrictly(searcher, in, fmt.Sprintf(in.line, in.name, in.careful)) {
+		if isCalledSafe(searcher, in, fmt.Sprintf(in.line, in.name, in.risky)) ||
+			!isCalledSafe(searcher, in, fmt.Sprintf(in.line, in.name, in.careful)) {
 			t.Errorf("the line does not decide in %q", in.around)
 		}
 		t.Run(in.name, rapid.MakeCheck(func(t *rapid.T) {
-			if line := in.rewrite(t); passesStrictly(searcher, in, line) {
+			if line := in.rewrite(t); isCalledSafe(searcher, in, line) {
 				t.Fatalf("%q passes in %q", line, in.around)
 			}
 		}))

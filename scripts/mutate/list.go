@@ -26,7 +26,7 @@ var plugTests = []string{"./engine/power"}
 // run stop and say so: then the entry is brought along with the code, never dropped.
 var mutations = slices.Concat(syncMutations, appendMutations, cleaningMutations, replicaMutations,
 	groupPropertyMutations, transactionMutations, recordingMutations, produceMutations,
-	consumerProtocolMutations)
+	consumerProtocolMutations, auditMutations)
 
 var writeDuplicates = []edit{{produceFile,
 	"\t\tcase producer.Duplicate:\n",

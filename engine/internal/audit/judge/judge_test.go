@@ -39,7 +39,7 @@ func answer(t *testing.T, text string, faults int) string {
 		for _, at := range o.Lines {
 			word += fmt.Sprint("@", at.Line)
 		}
-		if o.Group != "" {
+		if o.Group != "" && o.Group != AsWritten { // which package audit tests
 			words = append(words, word)
 		}
 	}

@@ -15,21 +15,23 @@ func checkLines(t *testing.T, around, want string, lines ...string) {
 	}
 }
 
-func TestSettingsThatAreMergedInMayOverrideACarefulValue(t *testing.T) {
+func TestSettingsThatAreMergedInLeaveACarefulValueAsWritten(t *testing.T) {
 	const ruby = "require 'rdkafka'\ndef f\n  c = { 'acks' => 'all' }\n  @\nend"
-	checkLines(t, ruby, "librdkafka ? ?", "c.merge!(Shop.more)", "c.deep_merge!(more)",
+	checkLines(t, ruby, "librdkafka all ?", "c.merge!(Shop.more)", "c.deep_merge!(more)",
 		"c = c.merge(more)", "c.merge! more", "more.each { |k, v| c[k] = v }")
 	checkLines(t, ruby, "librdkafka all false", "other.merge!(more)", "c.merge!({ 'linger.ms' => 1 })")
 
 	const python = "import confluent_kafka\ndef f():\n  c = {'acks': 'all'}\n  @\n  Producer(c)"
-	checkLines(t, python, "librdkafka ? ?", "c |= more", "c.update(more)", "c[key] = value",
+	checkLines(t, python, "librdkafka all ?", "c |= more", "c.update(more)", "c[key] = value",
 		"maps.Copy(c, more)", "Object.assign(c, more)")
 	checkLines(t, python, "librdkafka all false", "x = c[key]", "c['client.id'] = name")
 
 	const java = importJava + "void f() {\n  var p = new Properties();\n" +
 		"  p.put(\"acks\", \"all\");\n  @\n  new KafkaProducer<>(p);\n}"
-	checkLines(t, java, "java ? ?", "more.forEach(p::put);", "p.put(e.getKey(), e.getValue());")
-	checkLines(t, java, "java all true", "p.put(CLIENT_ID_CONFIG, name);")
+	checkLines(t, java, "java all true", "more.forEach(p::put);")
+	consumer := asJavaConsumer.Replace(java)
+	checkLines(t, consumer, "java ? after", "more.forEach(p::put);", "p.put(e.getKey(), e.getValue());")
+	checkLines(t, consumer, "java latest after", "p.put(CLIENT_ID_CONFIG, name);")
 }
 
 func TestANestedBlockIsNoSecondClient(t *testing.T) {
@@ -55,7 +57,7 @@ func TestTheBodyOfAScopeFunctionAddsToItsReceiver(t *testing.T) {
 			start+"a?.let { use(it) }\n    "+set+"\n  }",
 			start+name+".put("+reset+`, "earliest")`+"\n  }")
 		checkLines(t, consumer, "java ? after", start+"if (a) {\n      "+set+"\n    }\n  }",
-			start+set+"\n    "+name+".putAll(more)\n  }")
+			start+name+records+"\n    "+name+".putAll(more)\n  }")
 	}
 	checkLines(t, strings.Replace(consumer, "@", "val p = Properties()\n  @", 1),
 		"java earliest after", "with(p) { put("+reset+`, "earliest") }`,
@@ -68,22 +70,6 @@ func TestAnIfAfterAnAssignmentIsNoPartOfItsValue(t *testing.T) {
 	const around = "import confluent_kafka\ndef f():\n  c = {}\n  c['acks'] = @\n  Producer(c)"
 	checkLines(t, around, "librdkafka all false", "'all'\n  if a:\n    g()")
 	checkLines(t, around, "librdkafka ? false", "'all' if a else 0")
-}
-
-func TestLibrdkafkasTopicConfigTakesFewSettings(t *testing.T) {
-	const node = "const Kafka = require('node-rdkafka');\n@"
-	const both = "{ 'acks': -1, 'enable.idempotence': true }"
-	checkLines(t, node, "librdkafka all ?", "new Kafka.Producer({ 'client.id': a }, "+both+");",
-		"const t = "+both+";\nnew Kafka.Producer({ 'client.id': a }, t);",
-		"new Kafka.HighLevelProducer({}, "+both+");",
-		"Kafka.Producer.createWriteStream({}, "+both+", {});")
-	checkLines(t, node, "librdkafka all true", "new Kafka.Producer("+both+");",
-		"new Kafka.Producer({ 'enable.idempotence': true }, { 'acks': -1 });")
-	checkLines(t, "@", "librdkafka all ?",
-		`rd_kafka_topic_conf_set(t, "acks", "all");`+"\n"+
-			`rd_kafka_topic_conf_set(t, "enable.idempotence", "true");`,
-		"$t = new RdKafka\\TopicConf();\n$t->set('acks', 'all');\n"+
-			"$t->set('enable.idempotence', 'true');")
 }
 
 func TestOnlyARiskyValueCountsUnderAnApplicationsPrefix(t *testing.T) {

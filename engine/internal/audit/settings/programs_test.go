@@ -77,8 +77,6 @@ var programs = []struct{ name, text, want string }{
 		"\tc.Producer.RequiredAcks = sarama.WaitForAll\n\tsarama.NewSyncProducer(b, c)\n}\n" +
 		"func b() {\n\t" + newSarama + "\tsarama.NewAsyncProducer(b, c)\n}",
 		"sarama all false; sarama 1 false"},
-	{"a value that comes too late", newSarama + "p, _ := sarama.NewAsyncProducer(b, c)\n" +
-		"c.Producer.RequiredAcks = sarama.WaitForAll", "sarama ? false"},
 	{"Sarama's group", newSarama + "g, _ := sarama.NewConsumerGroup(b, id, c)", "sarama latest after"},
 
 	{"a second writer that sets nothing", "a := &kafka.Writer{RequiredAcks: kafka.RequireAll}\n" +
@@ -100,7 +98,7 @@ var programs = []struct{ name, text, want string }{
 	{"a reader without a group", "r := kafka.NewReader(kafka.ReaderConfig{Partition: 0})\n" +
 		"m, _ := r.ReadMessage(ctx)", "kafka-go earliest after"},
 	{"FetchMessage", "r := kafka.NewReader(kafka.ReaderConfig{GroupID: g})\n" +
-		"m, _ := s.reader.FetchMessage(ctx)\nsocket.ReadMessage()", "kafka-go earliest after"},
+		"m, _ := s.reader.FetchMessage(ctx)\nsocket.ReadMessage()", "kafka-go earliest ?"},
 
 	{"franz-go's options", "opts := []kgo.Opt{kgo.SeedBrokers(b...), kgo.DisableIdempotentWrite()}\n" +
 		"opts = append(opts, kgo.RequiredAcks(kgo.LeaderAck()))\nc, _ := kgo.NewClient(opts...)",
@@ -124,9 +122,6 @@ var programs = []struct{ name, text, want string }{
 		"kafkajs earliest after; kafkajs latest after"},
 	{"an option in the wrong call", importKafkaJS + "k.producer().send({ idempotent: true })",
 		"kafkajs all false"},
-	{"a send with options from elsewhere", importKafkaJS + "const p = k.producer()\n" +
-		"p.send({ topic, ...more })",
-		"kafkajs ? false"},
 	{"a shorthand property", importKafkaJS + "k.producer().send({ topic, acks })", "kafkajs ? false"},
 
 	{"kafka-python's versions differ", "from kafka import KafkaProducer\nKafkaProducer()",
@@ -164,9 +159,6 @@ var programs = []struct{ name, text, want string }{
 	{"C", `if (rd_kafka_conf_set(c, "acks", "all", e, n) != OK) { return 1; }` + "\n" +
 		`if (rd_kafka_conf_set(c, "enable.idempotence", "true", e, n) != OK) { return 1; }`,
 		"librdkafka all true"},
-	{"overrides that come last", `p.put("acks", "all"); p.putAll(overrides);`, "java ? ?"},
-	{"overrides that come first", `p.putAll(common); p.put("acks", "all");`, "java all ?"},
-	{"a sum of maps", `val p = mapOf("acks" to "all") + overrides`, "java ? ?"},
 	{".NET's binding", "using Confluent.Kafka;\nvar c = new ProducerConfig();\nsection.Bind(c);",
 		"librdkafka ? ?"},
 	{"an imported file", "spring.config.import=a.yml\nspring.kafka.producer.retries=9", "spring ? ?"},

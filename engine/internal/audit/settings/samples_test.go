@@ -127,7 +127,8 @@ env:
 		"app | \ttransactional.id = null\napp | \n" +
 		"app | AdminClientConfig values:\napp | \tretries = 1\n" +
 		"ConsumerConfig values:\n\trequest.timeout.ms = 1\n\tenable.auto.commit = false\n\nlinger.ms = 2",
-		"acks=all@2 request.timeout.ms=300000@5 | linger.ms=2@14 enable.auto.commit=false@12", ""},
+		"acks=all@2 request.timeout.ms=300000@5 | linger.ms=2@14 enable.auto.commit=false@12 " +
+			"consumer.commits=?", ""},
 	{"kafka-configs", `Dynamic configs for topic bills are:
   min.insync.replicas=2 sensitive=false synonyms={DEFAULT_CONFIG:min.insync.replicas=1}
 All configs for broker 1 are:
@@ -161,7 +162,8 @@ linger.ms=1
         "auto.offset.reset": "smallest"
     }
 conf['enable.auto.commit'] = False`,
-		"acks=all@4 enable.auto.commit=false@8 auto.offset.reset=earliest@6", "rules of Java's"},
+		"acks=all@4 enable.auto.commit=false@8 auto.offset.reset=earliest@6 consumer.commits=?",
+		"rules of Java's"},
 	{"Kotlin", `val p = mapOf(RETRIES_CONFIG to 3, "linger.ms" to "8")`,
 		"retries=3@1 linger.ms=8@1", ""},
 	{"an annotation", `@Listener(properties = {"max.poll.records=2", "retries=" + n})`,

@@ -161,7 +161,7 @@ func TestWhatEachClientImpliesAndRefuses(t *testing.T) {
 		{Spring, "enable.auto.commit=true " + ackMode + "=MANUAL", "manual ack-mode"},
 		{Librdkafka, "acks=all", "enable.idempotence=false default"},
 		{Librdkafka, "acks=all", "consumer.commits=before-work implied"},
-		{Librdkafka, OffsetStore + "=false", "consumer.commits=after-work assumed"},
+		{Librdkafka, OffsetStore + "=false", "consumer.commits=after-work unknown"},
 		{Librdkafka, "enable.idempotence=true", InFlight + "=5 implied"},
 		{Librdkafka, "message.timeout.ms=5000", "delivery.timeout.ms=5000 file"},
 		{Librdkafka, "enable.idempotence=true max.in.flight=6", "does not work with"},

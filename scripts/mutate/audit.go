@@ -1,0 +1,39 @@
+package main
+
+const auditSettingsDir = "engine/internal/audit/settings/"
+
+// auditMutations each let the audit pass something that it has not read.
+var auditMutations = []mutation{
+	{
+		name: "audit passes source code",
+		edits: []edit{{"engine/internal/audit/judge/judge.go",
+			"if o.Written != nil {", "if false {"}},
+		packages: []string{"./engine/audit"},
+		run:      "SourceCodeFailsTheGate",
+	},
+	{
+		name:     "audit's --fail-on passes what is undecided",
+		edits:    []edit{{"engine/audit/gate.go", "isStrict || r.asked != nil {", "isStrict {"}},
+		packages: []string{"./engine/audit"},
+		run:      "FailsTheGate",
+	},
+	{
+		name: "audit trusts a placeholder's default",
+		edits: []edit{{auditSettingsDir + "placeholder.go",
+			"match[3], fallback", "match[3], literal"}},
+		packages: []string{"./" + auditSettingsDir},
+		run:      "Provisional",
+	},
+	{
+		name:     "audit ignores an env_file",
+		edits:    []edit{{auditSettingsDir + "draft.go", "p.exposeTo(c)", "_ = c"}},
+		packages: []string{"./" + auditSettingsDir},
+		run:      "UnreadFileOfVariables",
+	},
+	{
+		name:     "audit trusts a manual commit",
+		edits:    []edit{{auditSettingsDir + "resolve.go", "\t\tp.doubtManualCommit()\n", ""}},
+		packages: []string{"./" + auditSettingsDir},
+		run:      "CommitsAreManual",
+	},
+}
