@@ -23,6 +23,7 @@ func TestSourceCodeFailsTheGateUntilItsValuesAreConfirmed(t *testing.T) {
 		{code, gate + "--assume acks=all", 0, ""},
 		{code, gate + "--assume acks=1", 1, "found lost"},
 		{code, gate + "--assume retries=2147483647", 1, "source code: lost"},
+		{`p.put("acks", acks());` + withTopic, gate + "--faults 0", 1, "source code: lost"},
 	})
 }
 
@@ -59,11 +60,34 @@ func TestAClientsLogCanPassOrFail(t *testing.T) {
 	const librdkafka = line + "Client configuration:\n" + line + "  sasl.password = SECRET\n" +
 		line + "Default topic configuration:\n" + line + "  request.required.acks = @\n" +
 		line + "Topic \"a\" configuration:\n" + line + "  request.required.acks = -1"
-	for _, log := range []string{java, librdkafka} {
+	const unnamed = "DEBUG rdkafka: [thrd:app]: librdkafka v2.16.0 rdkafka#producer-1 initialized\n" +
+		"DEBUG rdkafka: [thrd:app]: Client configuration:\n" +
+		`{"message": "[thrd:app]:   request.required.acks = @"}` + "\n" +
+		"DEBUG rdkafka: [thrd:app]: Topic \"a\" configuration (default_topic_conf):\n" +
+		"DEBUG rdkafka: [thrd:app]:   request.required.acks = @"
+	for _, log := range []string{java, librdkafka, unnamed} {
 		checkGates(t, []gateCase{
-			{strings.Replace(log, "@", "-1", 1) + withTopic, gate, 0, "data? We found no way"},
-			{strings.Replace(log, "@", "1", 1) + withTopic, gate, 1, "found lost"},
+			{strings.ReplaceAll(log, "@", "-1") + withTopic, gate, 0, "data? We found no way"},
+			{strings.ReplaceAll(log, "@", "1") + withTopic, gate, 1, "found lost"},
 		})
+	}
+}
+
+func TestALoggedValueThatWasNotReadIsUndecided(t *testing.T) {
+	const (
+		line  = "DEBUG rdkafka: [thrd:app]: "
+		start = line + "librdkafka v2.16.0 rdkafka#producer-1 initialized\n"
+		list  = line + "Client configuration:\n"
+		acks  = line + "  request.required.acks = 1"
+	)
+	for _, log := range []string{
+		"INFO ProducerConfig values: #012#011acks = 1#012#011batch.size = 16384",
+		`{"level":"INFO","message":"ProducerConfig values: \r\n\tacks = 1\r\n"}`,
+		"INFO ProducerConfig values: \tacks = 1\tbatch.size = 16384",
+		list + acks,
+		start + list + line + "Topic \"a\" configuration (user-supplied):\n" + acks,
+	} {
+		gateCase{log + withTopic, gate, 1, "cannot tell: lost"}.check(t)
 	}
 }
 

@@ -140,7 +140,7 @@ func Read(files []File) (Result, error) {
 		s.file = f.Name
 		text := decode(f.Data)
 		s.Lines[f.Name] = strings.Split(text, "\n")
-		s.hasClientLog, s.dumps = clientLogHeading().MatchString(text), map[string]int{}
+		s.hasClientLog, s.librdkafka = clientLogHeading().MatchString(text), newLibrdkafkaLog()
 		s.scan(text, 1)
 	}
 	return s.Result, s.err
@@ -156,9 +156,9 @@ type scanner struct {
 	service             string
 	hasServers          bool // the document has bootstrap.servers
 	isConditional       bool
-	topic               string         // the last that a tool has named
-	hasClientLog        bool           // the file lists the settings of a running client
-	dumps               map[string]int // the block of each librdkafka client in the file, by its name
+	topic               string // the last that a tool has named
+	hasClientLog        bool   // the file lists the settings of a running client
+	librdkafka          librdkafkaLog
 
 	nodes, bytes, depth int // of expanded YAML
 }
@@ -171,7 +171,7 @@ func (s *scanner) scan(text string, first int) {
 	s.nextDocument()
 	lines := strings.Split(text, "\n")
 	code := make([]string, len(lines)) // the others stay blank, which keeps the line numbers
-	readers := []reader{s.readGap, s.readLog, s.readLibrdkafkaDump, s.skipLogMessage,
+	readers := []reader{s.readGap, s.readLog, s.readLibrdkafkaLog, s.skipLogMessage,
 		s.readDescription, s.readYAML, s.readCommand, s.readVariable, s.readProperty}
 	for i, n := 0, 0; i < len(lines) && s.err == nil; i += n {
 		for _, read := range readers {

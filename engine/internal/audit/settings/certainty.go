@@ -25,10 +25,10 @@ func isData(code scan.Fragment) bool {
 	return dataFile().MatchString(languageOf(code.File)) || jsonText().MatchString(code.Text)
 }
 
-// IsAsWritten reports whether a known value is that of a client or a topic in source code, where
+// IsAsWritten reports whether a value is that of a client or a topic in source code, where
 // any function may change it, and the user has not confirmed it.
 func (p *Part) IsAsWritten(name string) bool {
-	return p.isInCode && keyOf(name).part() == p.Side && p.CanSet(name) && !p.IsOpen(name) &&
+	return p.isInCode && keyOf(name).part() == p.Side && p.CanSet(name) &&
 		!slices.Contains(p.confirmed, name)
 }
 

@@ -35,8 +35,8 @@ var (
 		"beginning", "require", "wait", "response", "seek", "retries", "atmost", "pre_processing", "rpk"}
 
 	// separateNames handles an escape or a flag that touches a name.
-	separateNames = strings.NewReplacer(`\t`, " ", `\n`, " ", "-Dacks", " acks", "-Xacks", " acks",
-		"ACKs", "Acks")
+	separateNames = strings.NewReplacer(`\t`, " ", `\n`, " ", "#011", " ",
+		"-Dacks", " acks", "-Xacks", " acks", "ACKs", "Acks")
 
 	// somethingElse matches what only looks like a setting: that of an internal topic, of a database
 	// or of another system, or a longer name.
