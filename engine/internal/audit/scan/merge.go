@@ -134,7 +134,11 @@ func (n *nesting) noteCall(call, callee, bracket int) {
 	b, name := &n.Blocks[call], n.at(callee).text
 	receiverName := withoutLastName(name)
 	receiver := n.variables[receiverName]
-	isOnMap := n.holdsMap(n.Blocks[receiver].Value) || n.at(callee-1).is(".") && n.holdsMap(b.Owner)
+	isOnResult := n.at(callee - 1).is(".")
+	hasMap := func() bool {
+		return n.holdsMap(n.Blocks[receiver].Value) || isOnResult && n.holdsMap(b.Owner) ||
+			slices.ContainsFunc(n.argumentsAt(bracket), n.isMap)
+	}
 	switch {
 	case loadIntoLast().MatchString(name):
 		if arguments := n.argumentsAt(bracket); len(arguments) > 0 {
@@ -150,9 +154,11 @@ func (n *nesting) noteCall(call, callee, bracket int) {
 			b.Owner = first
 		}
 	case mergeFunction().MatchString(name):
-	case mergeMethod().MatchString(name), isOnMap && mapMethod().MatchString(name):
+	case mergeMethod().MatchString(name), mapMethod().MatchString(name) && hasMap():
 		if receiverName != "" && receiver != b.Owner { // the result is a new object
 			b.Includes = []int{receiver}
+		} else if isOnResult && !n.holdsMap(b.Owner) { // base().plus(…)
+			n.includeHidden(call)
 		}
 	default:
 		return
