@@ -36,4 +36,11 @@ var auditMutations = []mutation{
 		packages: []string{"./" + auditSettingsDir},
 		run:      "CommitsAreManual",
 	},
+	{
+		name: "audit skips a logged value that it has not read",
+		edits: []edit{{"engine/internal/audit/scan/clientlog.go",
+			"s.addFragment(lines[0], number)", "_ = number"}},
+		packages: []string{"./engine/audit"},
+		run:      "LoggedValueThatWasNotRead",
+	},
 }
