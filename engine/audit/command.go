@@ -37,7 +37,7 @@ const defaultFaults = 2
 const help = "klog audit: " + summary + "\n\n" + usage + `
 flags:
   --client NAME        your client library, such as java or librdkafka; detected by default
-  --assume NAME=VALUE  give a value that is missing, or confirm one that is uncertain; may be repeated
+  --assume NAME=VALUE  give a missing value, or confirm an uncertain one; may be repeated
   --set NAME=VALUE     override a setting, or choose a topic or a profile; may be repeated
   --faults N           the most faults in one simulated run, from 0 to 3, default 2
   --fail-on ID,...     exit 1 on ` + problemIDs + `

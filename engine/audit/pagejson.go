@@ -51,7 +51,8 @@ func (r *report) groupJSON(g judge.Group) (all jsonenc.List) {
 	return all
 }
 
-// asWrittenJSON is null while a loss may still be found, and beside one, where "safe" would mislead.
+// asWrittenJSON is null while a loss may still be found, and beside one, where "safe" would
+// mislead.
 func (r *report) asWrittenJSON() any {
 	isLossFound := r.outcome(search.Lost).Group == judge.Fix ||
 		r.outcome(search.Skipped).Group == judge.Fix

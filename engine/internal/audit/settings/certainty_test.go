@@ -30,7 +30,8 @@ func TestSettingsThatAreMergedInLeaveACarefulValueAsWritten(t *testing.T) {
 		"  p.put(\"acks\", \"all\");\n  @\n  new KafkaProducer<>(p);\n}"
 	checkLines(t, java, "java all true", "more.forEach(p::put);")
 	consumer := asJavaConsumer.Replace(java)
-	checkLines(t, consumer, "java ? after", "more.forEach(p::put);", "p.put(e.getKey(), e.getValue());")
+	checkLines(t, consumer, "java ? after",
+		"more.forEach(p::put);", "p.put(e.getKey(), e.getValue());")
 	checkLines(t, consumer, "java latest after", "p.put(CLIENT_ID_CONFIG, name);")
 }
 

@@ -19,7 +19,8 @@ func checkAny(t *testing.T, test func(*Part) bool, want bool, texts ...string) {
 
 func TestWhichInputIsSourceCode(t *testing.T) {
 	isAsWritten := func(p *Part) bool { return p.IsAsWritten(Acks) || p.IsAsWritten(Replicas) }
-	checkAny(t, isAsWritten, true, `p.put("acks", "all");`, "c, _ := kgo.NewClient(kgo.SeedBrokers(b))",
+	checkAny(t, isAsWritten, true, `p.put("acks", "all");`,
+		"c, _ := kgo.NewClient(kgo.SeedBrokers(b))",
 		`new NewTopic("a", 3, (short) 3);`, "\n== a.go\nconst settings = `\nacks=all\n`",
 		"\n== a.py\n{\"acks\": \"all\"}",
 		importJava+"var p = new Properties();\np.load(in);\nnew KafkaProducer<>(p);\n== b\nacks=all",
