@@ -63,10 +63,10 @@ test: .build/ci ## run the fast tests in Go, Node and Chromium (TEST_TIER=ci or 
 test-all: .build/ci ## run the full tier: also other browsers, hosts, installs, crash matrices, mutations
 	@.build/ci -all
 
-test-kafka: .build/ci ## compare with a real Kafka (KAFKA_VERSION=4.1.0 or 4.4.0); installs a JDK and Maven
+test-kafka: .build/ci ## compare with a real Kafka (KAFKA_VERSION=4.1.0 or 4.4.0); needs a JDK and Maven
 	@.build/ci kafka
 
-test-cluster: .build/ci ## compare with a real Kafka cluster of three brokers (KAFKA_VERSION); installs the same
+test-cluster: .build/ci ## compare with a real Kafka cluster of three brokers (KAFKA_VERSION); needs the same
 	@.build/ci cluster
 
 test-groups: .build/ci ## run seven clients' group consumers and 20 kills against klog serve; installs the clients

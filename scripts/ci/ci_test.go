@@ -183,15 +183,6 @@ func TestDependentsAreTheChecksThatAskForAPrerequisite(t *testing.T) {
 	}
 }
 
-func TestNodeVersionsAreCompared(t *testing.T) {
-	for version, want := range map[string]bool{"v20.16.0": true, "v20.20.2": true, "v22.1.0": true,
-		"v20.15.9": false, "v18.20.4": false, "": false, "nonsense": false} {
-		if newEnough(version) != want {
-			t.Errorf("newEnough(%q) is %v", version, !want)
-		}
-	}
-}
-
 func TestSmallEnvironmentKeepsWhatGoAndNodeNeed(t *testing.T) {
 	got := smallEnv([]string{"PATH=/bin", "HOME=/h", "GOPROXY=x", "GOFLAGS=", "LONG=" +
 		strings.Repeat("x", 20_000), "NODE_OPTIONS=--inspect"})
@@ -218,7 +209,7 @@ func TestBrowserComesFromTheEnvironmentFirst(t *testing.T) {
 func TestAWrongBrowserIsNamedAndNothingIsInstalled(t *testing.T) {
 	bin := t.TempDir()
 	calls := filepath.Join(bin, "calls")
-	for name, text := range map[string]string{"node": "echo v20.16.0", "npm": "",
+	for name, text := range map[string]string{"node": "echo v26.0.0", "npm": "echo 11.0.0",
 		"apt-get": "echo x >> " + calls, "sudo": "echo x >> " + calls} {
 		if err := os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\n"+text+"\n"),
 			0o755); err != nil {
@@ -264,7 +255,7 @@ func TestNpmInstallsOnlyWhatIsMissingOrChanged(t *testing.T) {
 	bin := filepath.Join(root, "bin")
 	npm := "#!/bin/sh\nmkdir -p node_modules\necho $2 >> ../calls\n"
 	for name, text := range map[string]string{
-		"bin/npm": npm, "bin/node": "#!/bin/sh\necho v20.16.0\n",
+		"bin/npm": npm, "bin/node": "#!/bin/sh\necho v26.0.0\n",
 		"site/package-lock.json": "{}",
 	} {
 		file := filepath.Join(root, name)

@@ -7,7 +7,7 @@ const clientsDir = "scripts/clients"
 
 // groupChecks are `make test-groups`.
 var groupChecks = []step{
-	{"tools", "install a JDK, Maven, kcat, kafka-python and pip", (*session).installGroupTools},
+	{"tools", "check Java, and install kcat, kafka-python and pip", (*session).installGroupTools},
 	{"npm", "install the development tools of site/", (*session).installNpm},
 	{"clients", "seven clients' group consumers, three with both protocols", (*session).groupClients},
 	{"kills", "groups of both protocols read 100,000 records through 20 kills", (*session).groupKills},
@@ -15,12 +15,14 @@ var groupChecks = []step{
 
 // transactionChecks are `make test-transactions`.
 var transactionChecks = []step{
-	{"tools", "install a JDK, Maven and the Python clients", (*session).installTransactionTools},
+	{"tools", "check Java, and install the Python clients", (*session).installTransactionTools},
 	{"clients", "the transactional producers of three clients", (*session).transactionClients},
 	{"streams", "Kafka Streams counts words through 20 kills", (*session).streamsKills},
 }
 
-func (s *session) installTransactionTools() error { return s.mustInstall(jdk, maven, kafkaPython) }
+func (s *session) installTransactionTools() error {
+	return errors.Join(s.checkJava(), s.mustInstall(kafkaPython))
+}
 
 func (s *session) transactionClients() error {
 	return s.withClients("all", "-v", "-run=^TestClientsRunTransactions")
@@ -45,7 +47,8 @@ func (s *session) hasClientsPip() bool {
 
 // installGroupTools fails if one is missing: the run would pass without the clients.
 func (s *session) installGroupTools() error {
-	return errors.Join(s.checkNode(), s.mustInstall(jdk, maven, kcat, kafkaPython, clientsPip))
+	return errors.Join(s.checkVersions(node, npm), s.checkJava(),
+		s.mustInstall(kcat, kafkaPython, clientsPip))
 }
 
 func (s *session) needClients() error {
@@ -61,13 +64,13 @@ func (s *session) clientTests() error {
 
 // producerTests needs none of the system's clients: the test installs its own releases with pip.
 func (s *session) producerTests() error {
-	err := errors.Join(s.require(pip), s.needNpm())
+	err := errors.Join(s.needPython(), s.needNpm())
 	if err != nil {
 		return err
 	}
 	test := program("go", "test", "./scripts/klog", "-vet=off", "-count=1",
 		"-run=^TestAuditReadsWhatProducersSend$")
-	test.env = []string{"KLOG_TEST_CLIENTS=1"}
+	test.env = []string{"KLOG_TEST_CLIENTS=1", "KAFKA_PYTHON=python3"}
 	return s.show(test)
 }
 

@@ -17,7 +17,7 @@ func moduleWithTests(t *testing.T, source string) (*session, *bytes.Buffer) {
 	t.Helper()
 	root := t.TempDir()
 	for name, text := range map[string]string{
-		"go.mod":    "module kaenlog/sample\ngo 1.26\n",
+		"go.mod":    "module kaenlog/sample\ngo 1.27\n",
 		"a_test.go": "package sample\nimport \"testing\"\n" + source,
 	} {
 		if err := os.WriteFile(filepath.Join(root, name), []byte(text), 0o644); err != nil {

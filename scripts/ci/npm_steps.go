@@ -59,7 +59,7 @@ func (s *session) installMkDocs() error {
 	if os.Getenv("MKDOCS") != "" {
 		return nil
 	}
-	if err := s.require(venv); err != nil {
+	if err := s.needPython(); err != nil {
 		return err
 	}
 	return s.installInVenv(filepath.Join(s.root, ".build", "tools", "mkdocs"),

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 )
 
 // programsDir holds the programs that the lessons show under "In your code", a module of its own.
@@ -20,19 +21,12 @@ const (
 	mypy = "mypy==2.5.0"
 )
 
-var venv = need{"Python's venv", (*session).hasVenv, []string{"python3-venv"},
-	"put python3, 3.11 or later and with its venv module, on the PATH"}
-
-// hasVenv looks for ensurepip, which is the part that Debian's python3 lacks.
-func (s *session) hasVenv() bool {
-	const check = "import ensurepip, sys; sys.exit(sys.version_info < (3, 11))"
-	_, err := s.ask(program("python3", "-c", check))
-	return err == nil
-}
+// debianPythonVersion runs the test drivers, because only it has Debian 12's Kafka clients.
+const debianPythonVersion = "3.11"
 
 // programsWithoutJava leaves the Go programs' output to the CI tier.
 func (s *session) programsWithoutJava() error {
-	err := s.require(venv)
+	err := s.needPython()
 	if err != nil {
 		return err
 	}
@@ -45,13 +39,12 @@ func (s *session) javaPrograms() error {
 }
 
 func (s *session) programsOnKafka() error {
-	if err := s.mustInstall(venv); err != nil {
+	if err := s.checkVersions(python3); err != nil {
 		return err
 	}
 	return s.withKafka("-run=^TestLessonProgramsRunOnKafka$", "./scripts/klog")
 }
 
-// pythonLint holds the programs to the syntax of Python 3.9, the oldest that their client supports.
 func (s *session) pythonLint() error {
 	dir := filepath.Join(s.root, ".build", "tools", "python")
 	err := s.installPythonLinters(dir)
@@ -62,23 +55,26 @@ func (s *session) pythonLint() error {
 		start := []string{filepath.Join(dir, "bin", "python"), "-m", module}
 		return s.show(program(append(start, args...)...))
 	}
-	const testDriver = "scripts/clients/confluent_group.py"
-	runRuff := func(action, flag string) error {
-		return run("ruff", action, flag, "--isolated", "--no-cache", "--line-length=100",
-			"--target-version=py39", programsDir, testDriver)
+	runRuff := func(version, path string) error {
+		common := []string{"--isolated", "--no-cache", "--line-length=100",
+			"--target-version=py" + strings.ReplaceAll(version, ".", ""), path}
+		return errors.Join(
+			run("ruff", append([]string{"check", "--select=A,B,E,F,I,N,SIM,UP,W"}, common...)...),
+			run("ruff", append([]string{"format", "--diff"}, common...)...),
+		)
 	}
 	return errors.Join(
-		runRuff("check", "--select=A,B,E,F,I,N,SIM,UP,W"),
-		runRuff("format", "--diff"),
-		run("mypy", "--strict", "--cache-dir="+filepath.Join(dir, "mypy-cache"), programsDir),
+		runRuff(pythonVersion, programsDir),
+		runRuff(debianPythonVersion, "scripts/clients/confluent_group.py"),
+		run("mypy", "--strict", "--python-version="+pythonVersion,
+			"--cache-dir="+filepath.Join(dir, "mypy-cache"), programsDir),
 	)
 }
 
 // installPythonLinters makes dir a virtual environment with the linters, and with the release of
 // the client that readers install, whose types mypy reads.
 func (s *session) installPythonLinters(dir string) error {
-	s.installPackages(venv) // `make lint` does not run the tools check
-	err := s.require(venv)
+	err := s.needPython()
 	if err != nil {
 		return err
 	}
@@ -93,12 +89,17 @@ func (s *session) installPythonLinters(dir string) error {
 	return s.installInVenv(dir, ruff, mypy, string(client))
 }
 
-// installInVenv runs pip install with args in the virtual environment dir, which it creates if
-// necessary.
+// installInVenv runs pip install with args in the virtual environment dir. It creates the
+// environment if it is missing or broken, or if another release of Python made it.
 func (s *session) installInVenv(dir string, args ...string) error {
-	python := filepath.Join(dir, "bin", "python")
-	_, err := s.ask(program(python, "-c", "import pip"))
+	const describe = "import sys; print(sys.version)"
+	want, err := s.ask(program("python3", "-c", describe))
 	if err != nil {
+		return err
+	}
+	python := filepath.Join(dir, "bin", "python")
+	have, err := s.ask(program(python, "-c", "import pip; "+describe))
+	if err != nil || have != want {
 		err = s.show(program("python3", "-m", "venv", "--clear", dir))
 		if err != nil {
 			return err

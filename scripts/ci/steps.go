@@ -19,9 +19,6 @@ const staticcheck = "honnef.co/go/tools/cmd/staticcheck@v0.8.2"
 // actionlint is pinned for the same reason.
 const actionlint = "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12"
 
-// nextGo is the newest supported Go release; go.mod names the oldest.
-const nextGo = "go1.27.3"
-
 // The checks of the fast and the CI tier. With those of `make lint`, they are all of ciChecks.
 const (
 	fastChecks   = "tools,npm,build,go,compat,node,browser"
@@ -61,7 +58,6 @@ var slowChecks = []step{
 	{"bench", "tests of the benchmark module", (*session).benchTests},
 	{"install", "make install, make package and the git-URL install", (*session).installTests},
 	{"cross", "go vet for macOS and Windows", (*session).crossVet},
-	{"go-next", "golden output built with " + nextGo, (*session).nextGoTests},
 	{"repro", "identical builds from two folders", (*session).repro},
 	{"mutations", "the tests catch injected bugs", (*session).mutations},
 }
@@ -200,23 +196,6 @@ const compat = "kaenlog/scripts/compat"
 
 func (s *session) compatTests() error { return s.goTest(nil, "-count=1", compat) }
 
-// nextGoTests builds klog and the site with the newest Go and compares their golden output. It also
-// tests direct jumps, which depend on the shape of the compiler's code.
-func (s *session) nextGoTests() error {
-	dist := filepath.Join(s.root, ".build", "go-next")
-	run := func(args ...string) error {
-		env := []string{"GOTOOLCHAIN=" + nextGo, "GOROOT=", "DIST=" + dist, testtier.Full.Env()}
-		return s.show(command{env: env, args: args})
-	}
-	native := run("go", "test", "-vet=off", "-run=TestScripts/golden", "./scripts/klog")
-	wasm := run("go", "run", "./scripts/site", "build", "-out", dist)
-	if wasm == nil {
-		wasm = run("node", "--test", "--test-reporter=dot", "site/tests/unit/klog.test.js",
-			"site/tests/unit/jumps.test.js")
-	}
-	return errors.Join(native, wasm)
-}
-
 // raceTests includes the fast tier's tests, because `make test` has no race detector.
 func (s *session) raceTests() error {
 	if err := s.require(compiler); err != nil {
@@ -286,14 +265,14 @@ func (s *session) benchTests() error {
 }
 
 func (s *session) besideBench() error {
-	if err := s.installJava(); err != nil {
+	if err := s.checkJava(); err != nil {
 		return err
 	}
 	return s.show(command{dir: benchDir, args: []string{"go", "run", "."}})
 }
 
 func (s *session) allBench() error {
-	if err := s.installJava(); err != nil {
+	if err := s.checkJava(); err != nil {
 		return err
 	}
 	return s.onSite("bench:all", desktopChromium)

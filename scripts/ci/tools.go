@@ -13,12 +13,6 @@ import (
 	"strings"
 )
 
-// The oldest Node that the development tools run on.
-const (
-	nodeMajor = 20
-	nodeMinor = 16
-)
-
 // need is something outside the repository that the checks use.
 type need struct {
 	what     string
@@ -45,23 +39,13 @@ var (
 			"python3-confluent-kafka"},
 		"install kafka-python, its codecs and confluent-kafka, or set KAFKA_PYTHON to a Python " +
 			"that has them"}
-	pip = need{"pip", (*session).hasPip, []string{"python3-pip"},
-		"install Python 3.11 or later with pip, or set KAFKA_PYTHON to one"}
 )
-
-func chosenPython() string { return cmp.Or(os.Getenv("KAFKA_PYTHON"), "python3") }
-
-// hasPip also checks that Python is new enough for aiokafka.
-func (s *session) hasPip() bool {
-	const check = "import pip, sys; sys.exit(sys.version_info < (3, 11))"
-	_, err := s.ask(program(chosenPython(), "-c", check))
-	return err == nil
-}
 
 // python returns a Python that has both clients, or "". Debian's may not be the first on the PATH.
 func (s *session) python() string {
 	const imports = "import kafka, lz4, snappy, zstandard, confluent_kafka"
-	for _, name := range []string{chosenPython(), "/usr/bin/python3"} {
+	chosen := cmp.Or(os.Getenv("KAFKA_PYTHON"), "python3")
+	for _, name := range []string{chosen, "/usr/bin/python3"} {
 		if _, err := s.ask(program(name, "-c", imports)); err == nil {
 			return name
 		}
@@ -101,7 +85,7 @@ func (s *session) installTools() error {
 	}
 	if s.isFull() {
 		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, pandoc, kcat, kafkaPython,
-			pip, venv)
+			clientsPip)
 	}
 	return s.install(needs...)
 }
@@ -114,7 +98,7 @@ func (s *session) installBenchTools() error {
 //
 // Errors: Node is missing or too old; CHROME or FIREFOX names no program.
 func (s *session) install(needs ...need) error {
-	if err := errors.Join(s.checkNode(), checkGiven()); err != nil {
+	if err := errors.Join(s.checkVersions(node, npm), checkGiven()); err != nil {
 		return err
 	}
 	s.installPackages(needs...)
@@ -168,32 +152,6 @@ func (s *session) aptInstall(missing []need) error {
 	}
 	return s.show(program(append(append(prefix, "install", "-y", "-q", "--no-install-recommends"),
 		packages...)...))
-}
-
-// checkNode says whether Node and npm are there and new enough. Debian's own may be older than
-// the tools need, so it is not installed from here.
-func (s *session) checkNode() error {
-	const fix = "install Node 20.16 or newer, with npm"
-	version, err := s.ask(program("node", "--version"))
-	if err != nil {
-		return fmt.Errorf("cannot run node: %s (%w)", fix, err)
-	}
-	if !newEnough(version) {
-		return fmt.Errorf("unsupported node version %s: %s", version, fix)
-	}
-	if _, err := exec.LookPath("npm"); err != nil {
-		return fmt.Errorf("npm is missing: %s", fix)
-	}
-	fmt.Fprintln(s.out, "node:", version)
-	return nil
-}
-
-func newEnough(version string) bool {
-	var major, minor int
-	if _, err := fmt.Sscanf(version, "v%d.%d", &major, &minor); err != nil {
-		return false
-	}
-	return major > nodeMajor || major == nodeMajor && minor >= nodeMinor
 }
 
 func (s *session) hasCompiler() bool {

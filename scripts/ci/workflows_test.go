@@ -20,6 +20,7 @@ var oldestActions = map[string]int{
 	"actions/deploy-pages":          5,
 	"actions/setup-go":              6,
 	"actions/setup-node":            5,
+	"actions/setup-python":          6,
 	"actions/upload-pages-artifact": 5, // a composite action, which calls upload-artifact
 }
 

@@ -18,7 +18,7 @@ func repository(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	for name, text := range map[string]string{
-		"go.mod": "module kaenlog\n\ngo 1.26\n",
+		"go.mod": "module kaenlog\n\ngo 1.27\n",
 		"sum/sum.go": `package sum
 
 const none = 0

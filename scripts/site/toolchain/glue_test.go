@@ -3,7 +3,6 @@ package toolchain
 import (
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 )
@@ -36,8 +35,7 @@ func TestWasmExecIsChangedAsTheLibraryDoes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sameRelease := strings.HasPrefix(runtime.Version(), "go1.26") // as the library's copy
-	if sameRelease && strings.TrimSpace(got) != strings.TrimSpace(string(theirs)) {
+	if strings.TrimSpace(got) != strings.TrimSpace(string(theirs)) {
 		t.Error("the library changes wasm_exec.js in another way: see gluePatch")
 	}
 	for _, other := range []string{got, strings.Replace(own, "[globalThis, 5]", "[self, 5]", 1), ""} {
