@@ -33,13 +33,16 @@ jobs:
           - name: Node and Chromium
             command: go run ./scripts/ci -rest -only tools,npm,build,node,browser
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
-          go-version: "1.26"
-      - uses: actions/setup-node@v5
+          go-version: "1.27"
+      - uses: actions/setup-node@v7
         with:
-          node-version: "20"
+          node-version: "26"
+      - uses: actions/setup-python@v7
+        with:
+          python-version: "3.15"
       - run: ${{ matrix.command }}

@@ -133,7 +133,7 @@ func TestLessonProgramsRunInJava(t *testing.T) {
 	needLessonJava(t)
 	language := loadLessonPrograms(t, "java")
 	dir := setUpReaderFolder(t, language)
-	runAsReader(t, dir, `javac --release 17 -Xlint -Werror -cp "target/dependency/*" -d lint *.java`)
+	runAsReader(t, dir, `javac --release 25 -Xlint -Werror -cp "target/dependency/*" -d lint *.java`)
 	runLessonPrograms(t, language, dir)
 }
 

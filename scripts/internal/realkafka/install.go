@@ -1,7 +1,7 @@
 // Package realkafka runs Apache Kafka for the tests and benchmarks that compare kaen-log with it:
 // a one-node broker, a cluster, or any class with Kafka's jars on its class path.
 //
-// It needs a JDK (17 or later) and Maven on the PATH. On first use it downloads the jars that
+// It needs JDK 25 and Maven 3.10 or later on the PATH. On first use it downloads the jars that
 // pom.xml lists and compiles java/, both into the user's cache directory. The release is
 // recording.LiveVersion.
 package realkafka
@@ -53,8 +53,8 @@ var classPath = sync.OnceValues(func() (string, error) {
 	}
 	version := recording.LiveVersion()
 	jars, err := cached("jars", []string{"pom.xml"}, func(dir string, _ []string) error {
-		return run(dir, "mvn", "--batch-mode", "--quiet", "dependency:copy-dependencies",
-			"-Dkafka.version="+version, "-DoutputDirectory="+dir)
+		return run(dir, "mvn", "--batch-mode", "--quiet", "enforcer:enforce",
+			"dependency:copy-dependencies", "-Dkafka.version="+version, "-DoutputDirectory="+dir)
 	})
 	if err != nil {
 		return "", fmt.Errorf("downloading Kafka %s: %w", version, err)
@@ -63,7 +63,7 @@ var classPath = sync.OnceValues(func() (string, error) {
 	drivers, _ := fs.Glob(sources, "java/*") // the pattern is valid
 	classes, err := cached("classes", append(drivers, "pom.xml"), func(dir string, in []string) error {
 		// Kafka's jars name annotations and other jars that they do not need to run.
-		javac := []string{"-Xlint:all,-path,-classfile", "-Werror", "-proc:none", "--release", "17",
+		javac := []string{"-Xlint:all,-path,-classfile", "-Werror", "-proc:none", "--release", "25",
 			"-cp", jars, "-d", "."}
 		for _, name := range in {
 			if strings.HasSuffix(name, ".java") {

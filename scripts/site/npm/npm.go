@@ -19,6 +19,7 @@ type Package struct {
 	Keywords       []string                   `json:"keywords"`
 	License        string                     `json:"license"`
 	Type           string                     `json:"type"`
+	Engines        map[string]string          `json:"engines"`
 	Main           string                     `json:"main"`
 	Types          string                     `json:"types"`
 	Bin            map[string]string          `json:"bin"`
