@@ -7,8 +7,8 @@ import (
 	"path"
 	"strings"
 
-	"github.com/alecthomas/chroma/v2"
-	"github.com/alecthomas/chroma/v2/lexers"
+	"github.com/alecthomas/chroma/v3"
+	"github.com/alecthomas/chroma/v3/lexers"
 )
 
 // classes maps the few token types that are styled to chroma's usual CSS class names.
@@ -31,12 +31,12 @@ func HTML(file, code string) (template.HTML, error) {
 	if lexer == nil {
 		return "", fmt.Errorf("cannot highlight %q: unknown language", file)
 	}
-	tokens, err := chroma.Coalesce(lexer).Tokenise(nil, code)
+	tokens, err := chroma.Coalesce(lexer).Tokenise(code)
 	if err != nil {
 		return "", err
 	}
 	var b strings.Builder
-	for t := tokens(); t != chroma.EOF; t = tokens() {
+	for t := range tokens {
 		text := template.HTMLEscapeString(t.Value)
 		if class := classOf(t.Type); class != "" {
 			text = `<span class="` + class + `">` + text + `</span>`

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/source"
@@ -53,7 +53,7 @@ func (r *resolver) rewriteAll(p *Page) {
 // rewrite checks a link, and points it at the site. If the site has no page for the link's target,
 // the link becomes the target's path.
 func (r *resolver) rewrite(p *Page, link *ast.Link) {
-	to := string(link.Destination)
+	to := link.Destination.Value(p.Source)
 	if strings.HasPrefix(to, "https://") || strings.HasPrefix(to, "http://") {
 		return
 	}
@@ -70,7 +70,7 @@ func (r *resolver) rewrite(p *Page, link *ast.Link) {
 	if course := coursePage.FindStringSubmatch(file); course != nil {
 		lang, name := course[1], course[2]
 		p.CourseLinks = append(p.CourseLinks, CourseLink{p.pos(link), name + fragment})
-		link.Destination = []byte(courseFolders[lang] + name + ".html" + fragment)
+		link.Destination = markdown.Literal(courseFolders[lang] + name + ".html" + fragment)
 		return
 	}
 	if path.Ext(file) == ".md" && fragment != "" && !r.page(file).HasID(id) {
@@ -79,7 +79,7 @@ func (r *resolver) rewrite(p *Page, link *ast.Link) {
 	switch {
 	case relative == "": // a heading of this page
 	case isPage(file):
-		link.Destination = []byte(nameOf(file) + ".html" + fragment)
+		link.Destination = markdown.Literal(nameOf(file) + ".html" + fragment)
 	default:
 		replaceWithPath(link, p.Text(link), file)
 	}
@@ -87,12 +87,11 @@ func (r *resolver) rewrite(p *Page, link *ast.Link) {
 
 // replaceWithPath writes "TEXT (FILE)" in place of a link, or only the file if the text names it.
 func replaceWithPath(link *ast.Link, text, file string) {
-	code := ast.NewCodeSpan()
-	code.AppendChild(code, ast.NewString([]byte(file)))
+	code := ast.NewCodeSpan(markdown.Literal(file))
 	replacement := []ast.Node{code}
 	if !strings.HasSuffix("/"+file, "/"+strings.TrimSuffix(text, "/")) {
 		replacement = append(markdown.Children(link),
-			ast.NewString([]byte(" (")), code, ast.NewString([]byte(")")))
+			ast.NewText(markdown.Literal(" (")), code, ast.NewText(markdown.Literal(")")))
 	}
 	markdown.Replace(link, replacement...)
 }

@@ -8,7 +8,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/source"
@@ -97,7 +97,7 @@ func sectionsOf(index *Page) (sections []Section) {
 		section := &sections[len(sections)-1]
 		for _, item := range markdown.Children(n) {
 			if link := leadingLink(item); link != nil {
-				entry := Entry{Label: index.Text(link), Href: string(link.Destination)}
+				entry := Entry{Label: index.Text(link), Href: link.Destination.Value(index.Source)}
 				section.Entries = append(section.Entries, entry)
 			}
 		}

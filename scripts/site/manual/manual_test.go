@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/scripts/internal/tree"
 	"kaenlog/scripts/site/markdown"
@@ -77,7 +77,7 @@ func TestLinksAreRewrittenForTheSite(t *testing.T) {
 		got := p.Text(paragraph)
 		for _, n := range markdown.Descendants(paragraph) {
 			if link, ok := n.(*ast.Link); ok {
-				got += " → " + string(link.Destination)
+				got += " → " + link.Destination.Value(p.Source)
 			}
 		}
 		if got != want {

@@ -7,10 +7,9 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
 
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/source"
@@ -37,12 +36,12 @@ type CourseLink struct {
 	Target string // "page" or "page#id"
 }
 
-var githubMarkdown = goldmark.New(goldmark.WithExtensions(extension.Table))
+var githubMarkdown = parser.New(parser.WithExtensions(extension.NewTableParser()))
 
 func readPage(repo fs.FS, file string, errs *source.Errors) *Page {
 	src, _ := source.ReadText(repo, file, errs)
 	p := &Page{Name: nameOf(file), File: file, Source: src, ids: map[string]bool{}}
-	p.Root = githubMarkdown.Parser().Parse(text.NewReader(src))
+	p.Root = githubMarkdown.Parse(src)
 	for _, n := range markdown.Children(p.Root) {
 		switch n := n.(type) {
 		case *ast.Heading:
@@ -52,8 +51,8 @@ func readPage(repo fs.FS, file string, errs *source.Errors) *Page {
 				p.Summary = p.Text(n)
 			}
 		case *ast.HTMLBlock:
-			if bytes.HasPrefix(n.Lines().Value(src), []byte("<!--")) {
-				p.Root.RemoveChild(p.Root, n)
+			if bytes.HasPrefix(n.Value.Bytes(src), []byte("<!--")) {
+				p.Root.RemoveChild(n)
 			}
 		}
 	}
@@ -80,7 +79,7 @@ func (p *Page) addHeading(h *ast.Heading) {
 		id = fmt.Sprintf("%s-%d", slug(title), repeats)
 	}
 	p.ids[id] = true
-	h.SetAttributeString("id", []byte(id))
+	markdown.SetAttribute(h, "id", id)
 }
 
 // slug returns the anchor that GitHub makes of a heading.
@@ -102,13 +101,15 @@ func (p *Page) checkShape(errs *source.Errors) {
 		errs.Add(source.Start(p.File), "a page must begin with an h1 and a paragraph")
 	}
 	for _, n := range markdown.Descendants(p.Root) {
-		switch n.(type) {
+		switch n := n.(type) {
 		case *ast.HTMLBlock, *ast.RawHTML:
 			errs.Add(p.pos(n), "HTML is not published: put it in backticks to show it as code")
 		case *ast.Image:
 			errs.Add(p.pos(n), "images are not published")
 		case *ast.CodeBlock:
-			errs.Add(p.pos(n), "indented code is not allowed: put it between ``` lines")
+			if n.CodeBlockKind == ast.CodeBlockKindIndented {
+				errs.Add(p.pos(n), "indented code is not allowed: put it between ``` lines")
+			}
 		}
 	}
 }

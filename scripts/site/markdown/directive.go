@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // Directive is a line ":::name argument". The children of one of the containers are the blocks up
@@ -16,7 +16,6 @@ type Directive struct {
 	ast.BaseBlock
 	Name, Arg string
 	Unclosed  bool // a container that lacks its closing line
-	offset    int
 }
 
 var containers = []string{
@@ -30,7 +29,7 @@ var kindDirective = ast.NewNodeKind("Directive")
 func (*Directive) Kind() ast.NodeKind { return kindDirective }
 
 // Dump implements ast.Node.
-func (d *Directive) Dump(src []byte, level int) { ast.DumpHelper(d, src, level, nil, nil) }
+func (d *Directive) Dump([]byte) *ast.NodeDump { return ast.NewNodeDump(d, nil) }
 
 // directiveParser implements parser.BlockParser. It accepts any name, so that a misspelt directive
 // becomes an error and not a paragraph.
@@ -42,14 +41,15 @@ func (directiveParser) CanInterruptParagraph() bool                 { return tru
 func (directiveParser) CanAcceptIndentedLine() bool                 { return false }
 
 func (directiveParser) Open(_ ast.Node, r text.Reader, _ parser.Context) (ast.Node, parser.State) {
-	line, segment := r.PeekLine()
+	line, _ := r.PeekLine()
 	rest, ok := bytes.CutPrefix(line, []byte(":::"))
 	if !ok {
 		return nil, parser.NoChildren
 	}
 	name, arg, _ := strings.Cut(strings.TrimSpace(string(rest)), " ")
 	r.AdvanceToEOL()
-	d := &Directive{Name: name, Arg: strings.TrimSpace(arg), offset: segment.Start}
+	d := &Directive{Name: name, Arg: strings.TrimSpace(arg)}
+	d.Init(d)
 	d.Unclosed = slices.Contains(containers, name)
 	if d.Unclosed {
 		return d, parser.HasChildren

@@ -4,115 +4,118 @@
 package markdown
 
 import (
-	"bytes"
 	"html/template"
-	"slices"
+	"io"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	east "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/renderer"
-	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	east "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
+	"github.com/yuin/goldmark/v2/util"
 )
 
-var dialect = newDialect()
+// dialect lists CommonMark's parsers itself to leave out setext headings: in a predict directive,
+// a line of dashes starts the explanation.
+var dialect = parser.New(
+	parser.WithDefaultParsers(false),
+	parser.WithBlockParsers(
+		util.Prioritized[parser.BlockParser](directiveParser{}, 50),
+		util.Prioritized(parser.NewThematicBreakParser(), 200),
+		util.Prioritized(parser.NewListParser(), 300),
+		util.Prioritized(parser.NewListItemParser(), 400),
+		util.Prioritized(parser.NewCodeBlockParser(), 500),
+		util.Prioritized(parser.NewATXHeadingParser(parser.WithAttribute()), 600),
+		util.Prioritized(parser.NewFencedCodeBlockParser(), 700),
+		util.Prioritized(parser.NewBlockquoteParser(), 800),
+		util.Prioritized(parser.NewHTMLBlockParser(), 900),
+		util.Prioritized(parser.NewParagraphParser(), 1000),
+	),
+	parser.WithInlineParsers(
+		util.Prioritized[parser.InlineParser](refParser{"{{", "}}"}, 50),
+		util.Prioritized[parser.InlineParser](refParser{"[^", "]"}, 50),
+		util.Prioritized(parser.NewCodeSpanParser(), 100),
+		util.Prioritized(parser.NewLinkParser(), 200),
+		util.Prioritized(parser.NewAutoLinkParser(), 300),
+		util.Prioritized(parser.NewRawHTMLParser(), 400),
+		util.Prioritized(parser.NewEmphasisParser(), 500),
+	),
+	parser.WithParagraphTransformers(util.Prioritized(parser.LinkReferenceParagraphTransformer, 100)),
+	parser.WithExtensions(extension.NewTableParser(), extension.NewTaskListItemParser()),
+)
 
-func newDialect() goldmark.Markdown {
-	// No setext headings: in a predict directive, a line of dashes starts the explanation.
-	setext := parser.NewSetextHeadingParser()
-	blocks := slices.DeleteFunc(parser.DefaultBlockParsers(), func(v util.PrioritizedValue) bool {
-		p, ok := v.Value.(parser.BlockParser)
-		return ok && bytes.Equal(p.Trigger(), setext.Trigger())
-	})
-	return goldmark.New(
-		goldmark.WithParser(parser.NewParser(
-			parser.WithBlockParsers(append(blocks, util.Prioritized(directiveParser{}, 50))...),
-			parser.WithInlineParsers(append(parser.DefaultInlineParsers(),
-				util.Prioritized(refParser{"{{", "}}"}, 50), util.Prioritized(refParser{"[^", "]"}, 50))...),
-			parser.WithParagraphTransformers(parser.DefaultParagraphTransformers()...),
-			parser.WithAttribute(),
-		)),
-		goldmark.WithExtensions(extension.Table, extension.TaskList),
-		goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(htmlRenderer{}, 50))),
-	)
-}
+var htmlRenderer = html.New(html.WithNodeRenderers(map[ast.NodeKind]html.NodeRenderer{
+	ast.KindCodeSpan:  html.NodeRendererFunc(writeSetHTML),
+	ast.KindCodeBlock: html.NodeRendererFunc(writeSetHTML),
+	east.KindTable:    html.NodeRendererFunc(writeSetHTML),
+	kindRef:           html.NodeRendererFunc(writeSetHTML),
+}))
 
 // Parse returns the syntax tree of src.
-func Parse(src []byte) ast.Node { return dialect.Parser().Parse(text.NewReader(src)) }
+func Parse(src []byte) ast.Node { return dialect.Parse(src) }
 
 // Render returns the HTML of some nodes. Code, tables and refs need SetHTML first.
 func Render(src []byte, nodes ...ast.Node) template.HTML {
 	var b strings.Builder
 	for _, n := range nodes {
-		_ = dialect.Renderer().Render(&b, src, n) // writing to memory cannot fail
+		_ = htmlRenderer.Render(&b, src, n) // writing to memory cannot fail
 	}
 	return template.HTML(b.String())
 }
 
-// SetHTML sets what Render writes for a code span, fenced code block, table or Ref.
-func SetHTML(n ast.Node, html template.HTML) { n.SetAttributeString("html", html) }
+// SetHTML sets what Render writes for a code span, code block, table or Ref.
+func SetHTML(n ast.Node, html template.HTML) { SetAttribute(n, "html", string(html)) }
 
-type htmlRenderer struct{}
+func writeSetHTML(w io.Writer, src []byte, n ast.Node, entering bool, _ renderer.Context) (
+	ast.WalkStatus, error) {
+	if !entering {
+		return ast.WalkContinue, nil
+	}
+	_, err := io.WriteString(w, attribute(n, "html", src))
+	return ast.WalkSkipChildren, err
+}
 
-// RegisterFuncs implements renderer.NodeRenderer.
-func (htmlRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
-	write := func(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if html, ok := n.AttributeString("html"); ok && entering {
-			_, _ = w.WriteString(string(html.(template.HTML)))
-		}
-		return ast.WalkSkipChildren, nil
-	}
-	kinds := []ast.NodeKind{ast.KindCodeSpan, ast.KindFencedCodeBlock, east.KindTable, kindRef}
-	for _, k := range kinds {
-		r.Register(k, write)
-	}
+// Literal returns a value for a node's text or destination, in which nothing is an escape.
+func Literal(s string) text.SingleLineValue {
+	return text.NewSingleLineValueFromString(s, text.IdentityDecoder)
+}
+
+// SetAttribute sets a node's attribute to a literal value.
+func SetAttribute(n ast.Node, name, value string) {
+	n.SetAttribute(name, text.NewMultiLineValueFromString(value, text.IdentityDecoder))
+}
+
+func attribute(n ast.Node, name string, src []byte) string {
+	value, _ := n.Attribute(name)
+	return value.Value(src)
 }
 
 // Offset returns the byte at which a node starts, or else that of its nearest ancestor.
 func Offset(n ast.Node) int {
 	for ; n != nil; n = n.Parent() {
-		switch n := n.(type) {
-		case *ast.Text:
-			return n.Segment.Start
-		case *Directive:
-			return n.offset
-		case *Ref:
-			return n.offset
-		case *ast.FencedCodeBlock:
-			if n.Info != nil {
-				return n.Info.Segment.Start
-			}
-		}
-		if n.Type() == ast.TypeBlock && n.Lines() != nil && n.Lines().Len() > 0 {
-			return n.Lines().At(0).Start
-		}
-		if c := n.FirstChild(); c != nil && (c.Kind() == ast.KindText || c.Type() == ast.TypeBlock) {
-			return Offset(c)
+		if n.Pos() >= 0 {
+			return n.Pos()
 		}
 	}
 	return 0
 }
 
 // HeadingID returns the id in a heading's "{#id}", or "".
-func HeadingID(h *ast.Heading) string {
-	v, _ := h.AttributeString("id")
-	id, _ := v.([]byte)
-	return string(id)
-}
+func HeadingID(h *ast.Heading, src []byte) string { return attribute(h, "id", src) }
 
 // PlainText returns the text of a node without markup.
 func PlainText(n ast.Node, src []byte) (text string) {
 	switch n := n.(type) {
 	case *ast.Text:
-		if text = string(n.Segment.Value(src)); n.SoftLineBreak() {
+		text = n.Value.Value(src)
+		if n.SoftLineBreak() {
 			text += " "
 		}
-	case *ast.String:
-		text = string(n.Value)
+	case *ast.CodeSpan:
+		text = n.Value.Value(src)
 	case *Ref:
 		text = n.Value
 	}
@@ -120,6 +123,20 @@ func PlainText(n ast.Node, src []byte) (text string) {
 		text += PlainText(c, src)
 	}
 	return text
+}
+
+// BodyRows returns a table's rows, without its header.
+func BodyRows(table ast.Node) []ast.Node {
+	if body, ok := table.LastChild().(*east.TableBody); ok {
+		return Children(body)
+	}
+	return nil
+}
+
+// IsChecked reports whether a list item begins with "[x]".
+func IsChecked(item ast.Node) bool {
+	status, _ := extension.TaskStatusOf(item)
+	return status == extension.TaskStatusCompleted
 }
 
 // Children returns a node's children.
@@ -143,7 +160,7 @@ func Descendants(n ast.Node) (all []ast.Node) {
 func Replace(n ast.Node, with ...ast.Node) {
 	parent := n.Parent()
 	for _, each := range with {
-		parent.InsertBefore(parent, n, each)
+		parent.InsertBefore(n, each)
 	}
-	parent.RemoveChild(parent, n)
+	parent.RemoveChild(n)
 }

@@ -3,9 +3,9 @@ package markdown
 import (
 	"bytes"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // Ref is an inline reference: a value "{{name}}" or a citation "[^name]".
@@ -14,7 +14,6 @@ type Ref struct {
 	Citation bool
 	Name     string
 	Value    string // set by the caller, for PlainText
-	offset   int
 }
 
 var kindRef = ast.NewNodeKind("Ref")
@@ -23,7 +22,7 @@ var kindRef = ast.NewNodeKind("Ref")
 func (*Ref) Kind() ast.NodeKind { return kindRef }
 
 // Dump implements ast.Node.
-func (r *Ref) Dump(src []byte, level int) { ast.DumpHelper(r, src, level, nil, nil) }
+func (r *Ref) Dump([]byte) *ast.NodeDump { return ast.NewNodeDump(r, nil) }
 
 // refParser implements parser.InlineParser for one pair of delimiters.
 type refParser struct{ open, close string }
@@ -31,12 +30,14 @@ type refParser struct{ open, close string }
 func (p refParser) Trigger() []byte { return []byte{p.open[0]} }
 
 func (p refParser) Parse(_ ast.Node, r text.Reader, _ parser.Context) ast.Node {
-	line, segment := r.PeekLine()
+	line, _ := r.PeekLine()
 	rest, opened := bytes.CutPrefix(line, []byte(p.open))
 	name, _, closed := bytes.Cut(rest, []byte(p.close))
 	if !opened || !closed {
 		return nil
 	}
 	r.Advance(len(p.open) + len(name) + len(p.close))
-	return &Ref{Citation: p.open == "[^", Name: string(bytes.TrimSpace(name)), offset: segment.Start}
+	ref := &Ref{Citation: p.open == "[^", Name: string(bytes.TrimSpace(name))}
+	ref.Init(ref)
+	return ref
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // markup matches an escaped character, or markup that the parser left as text.
@@ -25,14 +25,11 @@ func CheckStray(block ast.Node, src []byte) (int, error) {
 	_ = ast.Walk(block, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		t, isText := n.(*ast.Text)
 		if isText && entering {
-			for i, c := range t.Segment.Value(src) {
-				text, offsets = append(text, c), append(offsets, t.Segment.Start+i)
+			for i, c := range t.Value.Bytes(src) {
+				text, offsets = append(text, c), append(offsets, t.Pos()+i)
 			}
 		} else if !isText || t.SoftLineBreak() || t.HardLineBreak() {
 			text, offsets = append(text, 0), append(offsets, 0) // no match spans this boundary
-		}
-		if n.Kind() == ast.KindCodeSpan {
-			return ast.WalkSkipChildren, nil
 		}
 		return ast.WalkContinue, nil
 	})

@@ -3,7 +3,7 @@ package page
 import (
 	"slices"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/scripts/site/markdown"
 )

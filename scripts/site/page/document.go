@@ -4,7 +4,7 @@ import (
 	"html/template"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/scripts/site/linebreak"
 	"kaenlog/scripts/site/markdown"

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	east "github.com/yuin/goldmark/v2/extension/ast"
 
 	"kaenlog/scripts/site/markdown"
 )
@@ -57,7 +57,7 @@ func (c *course) termNames() (map[string]string, *regexp.Regexp) {
 // passage, since its label cannot have a link. Headings may name what they go on to explain.
 func passages(n ast.Node) (found []ast.Node) {
 	switch n := n.(type) {
-	case *ast.Paragraph, *ast.TextBlock, *east.TableHeader, *east.TableRow:
+	case *ast.Paragraph, *east.TableHeader, *east.TableRow:
 		return []ast.Node{n}
 	case *markdown.Directive:
 		if n.Name == "guide" && n.HasChildren() {
@@ -74,7 +74,7 @@ func passages(n ast.Node) (found []ast.Node) {
 func (d *document) unlinkedText(n ast.Node, known map[string]bool) (text string) {
 	switch n := n.(type) {
 	case *ast.Link:
-		if _, id, isTerm := strings.Cut(string(n.Destination), "#term-"); isTerm {
+		if _, id, isTerm := strings.Cut(n.Destination.Value(d.src), "#term-"); isTerm {
 			known[id] = true
 		}
 		return "\n"

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/guide"
@@ -150,12 +150,7 @@ func (l *layout) buttonLabel(at ast.Node, what string, words []ast.Node) templat
 // isChoiceList reports whether a block is a list of lines that each begin with a checkbox.
 func isChoiceList(n ast.Node) bool {
 	return n.Kind() == ast.KindList && !slices.ContainsFunc(markdown.Children(n),
-		func(item ast.Node) bool { return item.ChildCount() != 1 || checkboxOf(item) == nil })
-}
-
-func checkboxOf(item ast.Node) *east.TaskCheckBox {
-	box, _ := item.FirstChild().FirstChild().(*east.TaskCheckBox)
-	return box
+		func(item ast.Node) bool { return item.ChildCount() != 1 || !extension.IsTask(item) })
 }
 
 // choices reads the choices of a guess, and checks that the page marks the one that holds.
@@ -166,10 +161,10 @@ func (l *layout) choices(list ast.Node, g *guide.Guess) (all []template.HTML, ri
 		return nil, ""
 	}
 	for i, item := range markdown.Children(list) {
-		if checkboxOf(item).IsChecked != (i == g.Right) {
+		if markdown.IsChecked(item) != (i == g.Right) {
 			l.errorf(item, "the engine finds that choice %d is right: mark only that [x]", g.Right+1)
 		}
-		all = append(all, l.buttonLabel(item, "a choice", markdown.Children(item.FirstChild())[1:]))
+		all = append(all, l.buttonLabel(item, "a choice", markdown.Children(item.FirstChild())))
 	}
 	return all, all[g.Right]
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/scripts/site/incident"
 	"kaenlog/scripts/site/markdown"

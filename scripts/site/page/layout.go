@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	east "github.com/yuin/goldmark/v2/extension/ast"
 
 	"kaenlog/scripts/site/highlight"
 	"kaenlog/scripts/site/markdown"
@@ -44,7 +44,7 @@ func (l *layout) block(n ast.Node) {
 		l.count[n.Name]++
 		l.directive(n)
 		return
-	case *ast.FencedCodeBlock:
+	case *ast.CodeBlock:
 		if _, name := l.fenceInfo(n); name != "" {
 			l.addToOutline(n, "excerpt "+name)
 			l.add(n, block{kind: figure, html: l.excerpt(n, name)})
@@ -60,7 +60,7 @@ func (l *layout) block(n ast.Node) {
 }
 
 func (l *layout) heading(n *ast.Heading) {
-	id := markdown.HeadingID(n)
+	id := markdown.HeadingID(n, l.src)
 	l.addToOutline(n, "heading #"+id)
 	b := block{level: n.Level, html: l.html(n)}
 	if n.Level == 2 {
@@ -219,7 +219,7 @@ func (l *layout) subject(n *markdown.Directive) {
 		l.errorf(n, ":::subject must come directly before an h2")
 		return
 	}
-	l.sectionByID(markdown.HeadingID(heading)).Subject = l.T("page.subject." + n.Arg)
+	l.sectionByID(markdown.HeadingID(heading, l.src)).Subject = l.T("page.subject." + n.Arg)
 }
 
 func (l *layout) note(n *markdown.Directive) template.HTML {

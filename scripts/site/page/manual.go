@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	east "github.com/yuin/goldmark/v2/extension/ast"
 
 	"kaenlog/scripts/site/manual"
 	"kaenlog/scripts/site/markdown"
@@ -42,7 +42,7 @@ func (d *document) manualLink(n *ast.Link, to string) {
 		markdown.Replace(n, markdown.Children(n)...)
 		return
 	}
-	n.Destination = []byte(d.Root + ManualDir + hrefOf(to))
+	n.Destination = markdown.Literal(d.Root + ManualDir + hrefOf(to))
 }
 
 // checkManualLinks checks the manual's links to the course.
@@ -152,7 +152,7 @@ func (e *edition) manualView(p *manual.Page) *manualView {
 	v.Previous, v.Next = v.Sidebar.neighbours()
 	for _, n := range markdown.Children(d.root) {
 		if h, ok := n.(*ast.Heading); ok && h.Level == 2 {
-			d.sections = append(d.sections, &section{ID: markdown.HeadingID(h), Title: p.Text(h)})
+			d.sections = append(d.sections, &section{ID: markdown.HeadingID(h, d.src), Title: p.Text(h)})
 		}
 		if len(d.sections) == 0 {
 			v.Opening += d.html(n)
@@ -180,8 +180,8 @@ func (e *edition) manualDocument(p *manual.Page) *document {
 			subject = p.Text(n)
 		case *ast.CodeSpan:
 			markdown.SetHTML(n, d.execute("code", p.Text(n)))
-		case *ast.FencedCodeBlock:
-			markdown.SetHTML(n, d.execute("code-block", escape(string(n.Lines().Value(d.src)))))
+		case *ast.CodeBlock:
+			markdown.SetHTML(n, d.execute("code-block", escape(n.Value.Str(d.src))))
 		case *east.Table:
 			d.markdownTable(n, subject)
 		}

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	east "github.com/yuin/goldmark/v2/extension/ast"
 
 	"kaenlog/scripts/site/manual"
 	"kaenlog/scripts/site/markdown"
@@ -84,7 +84,7 @@ func (d *document) entriesAt(href string) []SearchEntry {
 			sections = append(sections, SearchEntry{Kind: "page", Href: href, Title: d.Heading})
 		case isHeading:
 			sections = append(sections, SearchEntry{Kind: "section", Context: d.Heading,
-				Href: href + "#" + markdown.HeadingID(h), Title: markdown.PlainText(h, d.src)})
+				Href: href + "#" + markdown.HeadingID(h, d.src), Title: markdown.PlainText(h, d.src)})
 		case n.Kind() == east.KindTable:
 			last := &sections[len(sections)-1]
 			last.Text += d.tableText(n)
@@ -102,7 +102,7 @@ func (d *document) entriesAt(href string) []SearchEntry {
 
 // tableText returns a table's rows as sentences, so that a snippet can begin at the matching row.
 func (d *document) tableText(table ast.Node) (text string) {
-	for _, row := range markdown.Children(table)[1:] {
+	for _, row := range markdown.BodyRows(table) {
 		var cells []string
 		for _, cell := range markdown.Children(row) {
 			if content := strings.TrimSuffix(markdown.PlainText(cell, d.src), "."); content != "" {
@@ -121,7 +121,7 @@ var identifier = regexp.MustCompile(`^(--[a-z-]+|[a-z]+([.-][a-z]+)+)\b`)
 // rowEntries returns an entry for each row of a table that begins with an identifier in code, so
 // that the identifier finds the row that defines it.
 func (d *document) rowEntries(table ast.Node, href string) (rows []SearchEntry) {
-	for _, row := range markdown.Children(table) {
+	for _, row := range markdown.BodyRows(table) {
 		code, isCode := row.FirstChild().FirstChild().(*ast.CodeSpan)
 		if !isCode {
 			continue

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
 
 	"kaenlog/engine/demo"
 	"kaenlog/scripts/site/markdown"
@@ -56,15 +56,15 @@ func (l *layout) answer(item ast.Node) answer {
 		l.errorf(item, "empty answer")
 		return answer{}
 	}
-	box, ok := blocks[0].FirstChild().(*east.TaskCheckBox)
-	if !ok {
+	if !extension.IsTask(item) {
 		l.errorf(item, "want - [ ] or - [x] before an answer")
 		return answer{}
 	}
 	if len(blocks) < 2 {
 		l.errorf(item, "an answer without feedback: indent a paragraph below it")
 	}
-	return answer{box.IsChecked, l.html(markdown.Children(blocks[0])[1:]...), l.html(blocks[1:]...)}
+	text := l.html(markdown.Children(blocks[0])...)
+	return answer{markdown.IsChecked(item), text, l.html(blocks[1:]...)}
 }
 
 // predict is a question that a run of a demo answers.

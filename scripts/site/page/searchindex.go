@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	east "github.com/yuin/goldmark/v2/extension/ast"
 
 	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/markdown"
@@ -164,7 +164,7 @@ func (d *document) sectionEntries() (all []SearchEntry) {
 			}
 			continue
 		}
-		s := SearchEntry{Kind: "section", Href: d.Name + ".html#" + markdown.HeadingID(h),
+		s := SearchEntry{Kind: "section", Href: d.Name + ".html#" + markdown.HeadingID(h, d.src),
 			Title: markdown.PlainText(h, d.src), Context: d.Heading}
 		if h.Level == 1 {
 			s = SearchEntry{Kind: "page", Href: d.Name + ".html", Title: d.Heading,
@@ -232,7 +232,7 @@ func (d *document) searchText(n ast.Node) (text string) {
 	switch n.Kind() {
 	case east.KindTableCell:
 		return markdown.PlainText(n, d.src) + " · "
-	case ast.KindParagraph, ast.KindTextBlock:
+	case ast.KindParagraph:
 		text = strings.ReplaceAll(markdown.PlainText(n, d.src), guide.ValueMark, "N")
 		if d.Lang == "en" && text == strings.TrimRight(text, ".?!:") {
 			text += "." // a step's label

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/markdown"
@@ -76,8 +76,6 @@ func (l *layout) noteText(paragraph ast.Node, fallback string) template.HTML {
 	return template.HTML(strings.ReplaceAll(text, guide.ValueMark, "<var>"+fallback+"</var>"))
 }
 
-func isParagraph(n ast.Node) bool {
-	return n.Kind() == ast.KindParagraph || n.Kind() == ast.KindTextBlock
-}
+func isParagraph(n ast.Node) bool { return n.Kind() == ast.KindParagraph }
 
 func jsonList(values []int) string { return strings.ReplaceAll(fmt.Sprint(values), " ", ",") }

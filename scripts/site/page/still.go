@@ -5,7 +5,7 @@ import (
 	"html/template"
 	"slices"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/engine/scenario"
 )

@@ -7,9 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	east "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/util"
 
 	"kaenlog/engine/demo"
 	"kaenlog/scripts/site/markdown"
@@ -31,7 +32,7 @@ func (d *document) walk(n ast.Node, run *demo.Run) {
 		d.walk(child, run)
 	}
 	switch n.Kind() {
-	case ast.KindParagraph, ast.KindTextBlock, ast.KindHeading, east.KindTableCell:
+	case ast.KindParagraph, ast.KindHeading, east.KindTableCell:
 		if offset, err := markdown.CheckStray(n, d.src); err != nil {
 			d.errs.Add(d.posAt(offset), "%v", err)
 		}
@@ -43,21 +44,12 @@ func (d *document) walk(n ast.Node, run *demo.Run) {
 		d.errorf(n, "images are not allowed: use :::trace")
 	case *ast.AutoLink:
 		d.errorf(n, "external links are not allowed: cite a reference with [^key]")
-	case *ast.CodeBlock:
-		d.errorf(n, "indented code is not allowed: put it between ``` lines")
-	case *east.TaskCheckBox:
-		list := n.Parent().Parent().Parent()
-		owner, want := list.Parent(), "quiz"
-		if owner.Kind() == ast.KindListItem {
-			owner, want = owner.Parent().Parent(), "guide"
-		}
-		if dir, ok := owner.(*markdown.Directive); !ok || dir.Name != want {
-			d.errorf(n, "checkboxes are allowed only in :::quiz, and in a step of :::guide")
+	case *ast.ListItem:
+		if extension.IsTask(n) {
+			d.checkCheckboxPlace(n)
 		}
 	case *ast.Text:
-		if n.Parent().Kind() != ast.KindCodeSpan {
-			d.checkSpelling(d.pos(n), string(n.Segment.Value(d.src)))
-		}
+		d.checkSpelling(d.pos(n), n.Value.Str(d.src))
 	case *markdown.Ref:
 		if n.Citation {
 			d.cite(n)
@@ -67,7 +59,7 @@ func (d *document) walk(n ast.Node, run *demo.Run) {
 		}
 	case *ast.Heading:
 		d.heading(n)
-	case *ast.FencedCodeBlock:
+	case *ast.CodeBlock:
 		d.codeBlock(n)
 	case *ast.CodeSpan:
 		d.codeSpan(n, run)
@@ -79,6 +71,16 @@ func (d *document) walk(n ast.Node, run *demo.Run) {
 }
 
 func escape(text string) template.HTML { return template.HTML(util.EscapeHTML([]byte(text))) }
+
+func (d *document) checkCheckboxPlace(item *ast.ListItem) {
+	owner, want := item.Parent().Parent(), "quiz"
+	if owner.Kind() == ast.KindListItem {
+		owner, want = owner.Parent().Parent(), "guide"
+	}
+	if dir, ok := owner.(*markdown.Directive); !ok || dir.Name != want {
+		d.errorf(item, "checkboxes are allowed only in :::quiz, and in a step of :::guide")
+	}
+}
 
 // enterDirective checks a directive's placement, and returns its run if it is a predict.
 func (d *document) enterDirective(n *markdown.Directive) *demo.Run {
@@ -101,7 +103,7 @@ func (d *document) enterDirective(n *markdown.Directive) *demo.Run {
 }
 
 func (d *document) heading(h *ast.Heading) {
-	id, text := markdown.HeadingID(h), markdown.PlainText(h, d.src)
+	id, text := markdown.HeadingID(h, d.src), markdown.PlainText(h, d.src)
 	switch {
 	case h.Parent() != d.root:
 		d.errorf(h, "a heading cannot be inside a list, quote or directive")
@@ -140,27 +142,26 @@ func (d *document) codeSpan(n *ast.CodeSpan, run *demo.Run) {
 	if m := malformedValue.FindString(text); m != "" {
 		d.errorf(n, "stray %q: a value is {{demo:section.line.value}}", m)
 	}
-	n.RemoveChildren(n)
-	n.AppendChild(n, ast.NewString([]byte(text))) // for PlainText
+	n.Value = markdown.Literal(text) // for PlainText
 	markdown.SetHTML(n, d.execute("code", text))
 }
 
 // fenceInfo returns the text after a code block's opening fence, and the excerpt that it names.
-func (d *document) fenceInfo(n *ast.FencedCodeBlock) (info, excerpt string) {
-	if n.Info != nil {
-		info = strings.TrimSpace(string(n.Info.Segment.Value(d.src)))
-	}
+func (d *document) fenceInfo(n *ast.CodeBlock) (info, excerpt string) {
+	info = strings.TrimSpace(n.Info.Str(d.src))
 	if name, ok := strings.CutPrefix(info, "go lesson="); ok {
 		return info, name
 	}
 	return info, ""
 }
 
-func (d *document) codeBlock(n *ast.FencedCodeBlock) {
+func (d *document) codeBlock(n *ast.CodeBlock) {
 	switch info, excerpt := d.fenceInfo(n); {
+	case n.CodeBlockKind == ast.CodeBlockKindIndented:
+		d.errorf(n, "indented code is not allowed: put it between ``` lines")
 	case info == "text" || info == "console":
 		// Only {{embed:…}} is filled in: other braces may belong to a template in the example.
-		text, err := d.assets.Embed.Fill(string(n.Lines().Value(d.src)), d.assets.Site)
+		text, err := d.assets.Embed.Fill(n.Value.Str(d.src), d.assets.Site)
 		if err != nil {
 			d.errorf(n, "%v", err)
 		}
@@ -169,15 +170,15 @@ func (d *document) codeBlock(n *ast.FencedCodeBlock) {
 		d.errorf(n, "want ```go lesson=NAME, ```text or ```console, found ```%s", info)
 	case n.Parent() != d.root:
 		d.errorf(n, "an excerpt cannot be inside a list, quote or directive")
-	case n.Lines().Len() > 0:
+	case len(n.Value.Segments()) > 0:
 		d.errorf(n, "an excerpt comes from its Go file: leave the block empty")
 	}
 }
 
 // link rewrites a link's destination to a URL, and records it for checkLinks.
 func (d *document) link(n *ast.Link) {
-	to := string(n.Destination)
-	if len(n.Title) > 0 {
+	to := n.Destination.Value(d.src)
+	if !n.Title.IsEmpty() {
 		d.errorf(n, "link titles are not allowed: say it in the sentence")
 	}
 	if place, ok := strings.CutPrefix(to, "manual:"); ok {
@@ -188,14 +189,14 @@ func (d *document) link(n *ast.Link) {
 		if d.terms[id] == nil {
 			d.errorf(n, "unknown term %q: it is not in %s", id, glossaryFile)
 		}
-		n.SetAttributeString("class", []byte("term"))
+		markdown.SetAttribute(n, "class", "term")
 		to = glossaryPage + "#term-" + id
 	}
 	if to == "" || strings.HasSuffix(to, "#") || strings.ContainsAny(to, ":/.?") {
 		d.errorf(n, "want a link to #id, page, page#id, term:name or manual:page, found %q", to)
 		return
 	}
-	n.Destination = []byte(d.href(mention{d.pos(n), to}))
+	n.Destination = markdown.Literal(d.href(mention{d.pos(n), to}))
 }
 
 // href returns the URL of "#id", "page" or "page#id", and records it for checkLinks.
@@ -229,7 +230,7 @@ func (d *document) markdownTable(n *east.Table, subject string) {
 	for _, cell := range markdown.Children(n.FirstChild()) {
 		t.Columns = append(t.Columns, markdown.PlainText(cell, d.src))
 	}
-	for _, row := range markdown.Children(n) {
+	for _, row := range append([]ast.Node{n.FirstChild()}, markdown.BodyRows(n)...) {
 		var cells []template.HTML
 		for _, cell := range markdown.Children(row) {
 			cells = append(cells, markdown.Render(d.src, markdown.Children(cell)...))

@@ -28,7 +28,7 @@ func TestQuestionsWithoutTheirAnswerAreRefused_CI(t *testing.T) {
 			"has 2 answers, 2 of them right"},
 		{"an answer without a box", both("lesson", "- [ ] ", "- "), enLesson, "- Nothing",
 			"want - [ ] or - [x] before an answer"},
-		{"an answer with nothing in it", both("lesson", "- [x]", "-\n- [x]"), thLesson, "- [ ]",
+		{"an answer with nothing in it", both("lesson", "- [x]", "-\n- [x]"), thLesson, "-\n- [x]",
 			"empty answer"},
 		{"an answer without feedback", in(enLesson, "\n\n  It does.", ""), enLesson, "- [x]",
 			"an answer without feedback"},
