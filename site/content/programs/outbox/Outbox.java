@@ -5,7 +5,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve
-//   mvn -q dependency:copy -Dartifact=org.xerial:sqlite-jdbc:3.54.1.0
+//   mvn -q dependency:copy -Dartifact=org.xerial:sqlite-jdbc:3.55.0.0
 //   java -cp "target/dependency/*" Outbox.java
 //
 // That takes three example orders, and then sends them. At work, the two halves run side by side.

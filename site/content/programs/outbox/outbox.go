@@ -5,7 +5,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //	klog serve
-//	go get modernc.org/sqlite@v1.63.0
+//	go get modernc.org/sqlite@v1.64.0
 //	go run outbox.go
 //
 // That takes three example orders, and then sends them. At work, the two halves run side by side.

@@ -4,7 +4,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve
-//   mvn -q dependency:copy -Dartifact=org.xerial:sqlite-jdbc:3.54.1.0
+//   mvn -q dependency:copy -Dartifact=org.xerial:sqlite-jdbc:3.55.0.0
 //   java -cp "target/dependency/*" Points.java
 //
 // That sends some example orders, and counts them. With the argument "service", the program sends

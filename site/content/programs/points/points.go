@@ -4,7 +4,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //	klog serve
-//	go get modernc.org/sqlite@v1.63.0
+//	go get modernc.org/sqlite@v1.64.0
 //	go run points.go
 //
 // That sends some example orders, and counts them. With the argument "service", the program sends
