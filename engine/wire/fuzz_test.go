@@ -58,7 +58,7 @@ func FuzzWire(f *testing.F) {
 	f.Add(wire.AppendProduceResponse(nil, &wire.ProduceResponse{CorrelationID: -7, ThrottleMs: 5,
 		Topics: []wire.TopicResponse{{ID: topicID, Partitions: []wire.PartitionResponse{
 			{Index: 1, BaseOffset: 1 << 40, LogAppendTimeMs: now, LogStartOffset: 7},
-			{Index: 2, Code: kerr.InvalidRequiredAcks, BaseOffset: -1, ErrorMessage: ptr("ไม่ได้")},
+			{Index: 2, Code: kerr.InvalidRequiredAcks, BaseOffset: -1, ErrorMessage: new("ไม่ได้")},
 		}}, {}}}), []byte{})
 	f.Add(fullResponse(), []byte{})
 	f.Fuzz(func(t *testing.T, b, cuts []byte) {
@@ -72,9 +72,9 @@ func fullResponse() []byte {
 	k := kmsg.NewPtrProduceResponse()
 	k.SetVersion(13)
 	kt, kp := kmsg.NewProduceResponseTopic(), kmsg.NewProduceResponseTopicPartition()
-	kp.ErrorCode, kp.ErrorMessage = 87, ptr("record failures")
+	kp.ErrorCode, kp.ErrorMessage = 87, new("record failures")
 	record := kmsg.NewProduceResponseTopicPartitionErrorRecord()
-	record.RelativeOffset, record.ErrorMessage = 3, ptr("no key")
+	record.RelativeOffset, record.ErrorMessage = 3, new("no key")
 	kp.ErrorRecords = append(kp.ErrorRecords, record)
 	kp.CurrentLeader.LeaderID, kp.CurrentLeader.LeaderEpoch = 2, 9
 	kt.Partitions = append(kt.Partitions, kp)

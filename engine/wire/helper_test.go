@@ -24,8 +24,6 @@ func unhex(t testing.TB, s string) []byte {
 	return b
 }
 
-func ptr(s string) *string { return &s }
-
 // request is a request for one partition, as the demo makes it.
 func request(acks int16, records []byte) *wire.ProduceRequest {
 	return &wire.ProduceRequest{

@@ -196,7 +196,7 @@ func TestAnyNegativeLengthIsANullClientID(t *testing.T) {
 
 // Header v1 and v2 carry the same request; only the tag section tells them apart.
 func TestBothHeaderVersionsComeBack(t *testing.T) {
-	for _, client := range []*string{nil, ptr(""), ptr("kaen-producer"), ptr("ข้าวซอย")} {
+	for _, client := range []*string{nil, new(""), new("kaen-producer"), new("ข้าวซอย")} {
 		for version := int16(1); version <= 2; version++ {
 			want := wire.RequestHeader{APIKey: 3, APIVersion: -4, CorrelationID: -5, ClientID: client}
 			b := append(wire.AppendRequestHeader(nil, want, version), "body"...)

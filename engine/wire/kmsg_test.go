@@ -32,7 +32,7 @@ func kmsgRequest(r *wire.ProduceRequest) *kmsg.ProduceRequest {
 
 func witnessedRequests(t testing.TB) map[string]*wire.ProduceRequest {
 	two := request(-1, demoBatch(t))
-	two.TransactionalID = ptr("txn")
+	two.TransactionalID = new("txn")
 	two.Topics[0].Partitions = append(two.Topics[0].Partitions,
 		wire.ProducePartition{Index: 5, Records: bytes.Repeat([]byte("r"), 200)},
 		wire.ProducePartition{Index: 6, Records: nil})
@@ -105,7 +105,7 @@ func TestResponsesAreKmsgsBothWays(t *testing.T) {
 		{ID: topicID, Partitions: []wire.PartitionResponse{
 			{Index: 0, BaseOffset: 10, LogAppendTimeMs: -1},
 			{Index: 3, Code: kerr.OutOfOrderSequenceNumber, BaseOffset: -1, LogAppendTimeMs: -1,
-				LogStartOffset: -1, ErrorMessage: ptr("expected 10, got 12")},
+				LogStartOffset: -1, ErrorMessage: new("expected 10, got 12")},
 		}},
 	}}
 	k := kmsg.NewPtrProduceResponse()
@@ -149,12 +149,12 @@ func TestWhatOnlyKafkaSendsInAResponseIsReadOver(t *testing.T) {
 	kt.TopicID = topicID
 	kp := kmsg.NewProduceResponseTopicPartition()
 	kp.ErrorCode, kp.BaseOffset, kp.LogAppendTime = 87, -1, -1
-	for i, text := range []*string{ptr("no key"), nil} {
+	for i, text := range []*string{new("no key"), nil} {
 		record := kmsg.NewProduceResponseTopicPartitionErrorRecord()
 		record.RelativeOffset, record.ErrorMessage = int32(i), text
 		kp.ErrorRecords = append(kp.ErrorRecords, record)
 	}
-	kp.ErrorMessage = ptr("record failures")
+	kp.ErrorMessage = new("record failures")
 	kp.CurrentLeader.LeaderID, kp.CurrentLeader.LeaderEpoch = 2, 9
 	kt.Partitions = append(kt.Partitions, kp)
 	k.Topics = append(k.Topics, kt)

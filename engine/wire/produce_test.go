@@ -23,9 +23,9 @@ func TestRequestsOfEveryShapeComeBack(t *testing.T) {
 			},
 		}}},
 		"a transactional id of 300 bytes": {
-			TransactionalID: ptr(strings.Repeat("t", 300)), Acks: 1, Topics: []wire.ProduceTopic{},
+			TransactionalID: new(strings.Repeat("t", 300)), Acks: 1, Topics: []wire.ProduceTopic{},
 		},
-		"an empty transactional id": {TransactionalID: ptr(""), Topics: []wire.ProduceTopic{}},
+		"an empty transactional id": {TransactionalID: new(""), Topics: []wire.ProduceTopic{}},
 		"20 topics of the smallest size": {Topics: func() (ts []wire.ProduceTopic) {
 			for i := range 20 {
 				ts = append(ts, wire.ProduceTopic{
@@ -163,7 +163,7 @@ func TestResponsesOfEveryKindComeBack(t *testing.T) {
 			{Index: 0, BaseOffset: 1 << 40, LogAppendTimeMs: -1},
 			{Index: 1, Code: kerr.InvalidRequiredAcks, BaseOffset: -1, LogAppendTimeMs: -1,
 				LogStartOffset: -1},
-			{Index: 2, Code: kerr.UnknownServerError, BaseOffset: -1, ErrorMessage: ptr("ไม่ได้")},
+			{Index: 2, Code: kerr.UnknownServerError, BaseOffset: -1, ErrorMessage: new("ไม่ได้")},
 		}},
 		{Partitions: []wire.PartitionResponse{}},
 	}}

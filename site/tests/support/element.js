@@ -123,8 +123,7 @@ export const shared = ({ headers, ...answer }) =>
  * @param {Record<string, string>} [headers]
  */
 export function put(site, path, body, headers = {}) {
-  const name = path.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
-  site.spoil(new RegExp(`^/${name}$`), () => ({
+  site.spoil(new RegExp(`^/${RegExp.escape(path)}$`), () => ({
     status: 200, headers: { "content-type": typeOf(path), ...headers }, body: Buffer.from(body),
   }));
   return site.url + path;

@@ -16,9 +16,6 @@ import { dist } from "./dist.js";
 const root = execFileSync("go", ["env", "GOROOT"], { encoding: "utf8" }).trim();
 const script = readFileSync(join(root, "lib/wasm/wasm_exec.js"), "utf8");
 
-// Older versions of Node have none, and a worker looks for locks there.
-if (!Reflect.has(globalThis, "navigator")) Object.assign(globalThis, { navigator: {} });
-
 /** @type {MakeGo} */
 export const makeGo = (own) => compileFunction(
   `const { fs, console, setTimeout, clearTimeout } = globalThis;\n${script}\nreturn globalThis.Go;`,

@@ -21,6 +21,5 @@ export function text(lang, key, values) {
 /** Returns a pattern for a message, in which the placeholders without a value match anything. */
 export function pattern(lang, key, values = {}) {
   const any = new Proxy(values, { get: (given, name) => given[name] ?? "\0" });
-  return new RegExp(text(lang, key, any).replace(/[.*+?^${}()|[\]\\]/g, "\\$&")
-    .replaceAll("\0", ".*"));
+  return new RegExp(text(lang, key, any).split("\0").map(RegExp.escape).join(".*"));
 }

@@ -20,8 +20,8 @@ const KEYS = ["error.missing", "error.html", "error.blocked", "error.blocked-htm
 const read = (path) => readFileSync(new URL(`../../content/${path}`, import.meta.url), "utf8");
 
 /** Matches a message that starts like a quotation, whose ellipses stand for anything. */
-const patternOf = (quotation) => new RegExp(`^${quotation.split(/\s*…\s*/)
-  .map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, "\\$&")).join(".*")}`);
+const patternOf = (quotation) =>
+  new RegExp(`^${quotation.split(/\s*…\s*/).map(RegExp.escape).join(".*")}`);
 
 for (const lang of ["th", "en"]) {
   const section = (id) => read(`${lang}/authors.md`).split(`{#${id}}`)[1].split("\n#")[0];

@@ -7,8 +7,6 @@ Start a fresh broker, and then run this program in another terminal:
     .venv/bin/python acks.py
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from typing import Any

@@ -12,8 +12,6 @@ With the argument "shop", the program reads lines such as 17,gold,40 from standa
 no broker. With "relay", it sends until you stop it. Run only one relay.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import sqlite3

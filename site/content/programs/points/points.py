@@ -10,8 +10,6 @@ That sends some example orders, and counts them. With the argument "service", th
 nothing, and reads the topic "orders" until you stop it. Several copies can run at once.
 """
 
-from __future__ import annotations
-
 import math
 import os
 import re
