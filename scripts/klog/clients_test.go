@@ -79,7 +79,6 @@ func TestClientsProduceAndConsumeWithEachCodec(t *testing.T) {
 		runs["kafka-python "+codec] = run{kafkaPython, `compression_type="` + codec + `"`, codec}
 		runs["platformatic "+codec] = run{platformatic, `compression: "` + codec + `"`, codec}
 	}
-	delete(runs, "platformatic zstd") // it takes zstd from Node, and Node 20 has none
 	for name, r := range runs {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -45,7 +45,7 @@ async function main([command, ...rest]) {
 }
 
 // A reader such as head may close the pipe early; the exit status still counts.
-process.stdout.on("error", (error) => {
+process.stdout.on("error", (/** @type {NodeJS.ErrnoException} */ error) => {
   if (error.code !== "EPIPE") throw error;
 });
 

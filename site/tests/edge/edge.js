@@ -6,7 +6,7 @@
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
-import { Miniflare } from "miniflare";
+import { Miniflare, convertV4MiniflareOptions } from "miniflare";
 import { unstable_getMiniflareWorkerOptions as optionsOf } from "wrangler";
 
 /** The folder that `go run ./scripts/site edge -bare` made. */
@@ -62,8 +62,11 @@ export async function start(name = "worker") {
   copyFileSync(join(built, program, "klog.wasm"), join(folder, "klog.wasm"));
   const modules = /** @type {const} */ ([["ESModule", "counting.js"], ["ESModule", "worker.js"],
     ["CompiledWasm", "klog.wasm"]]).map(([type, file]) => ({ type, path: join(folder, file) }));
-  const runtime = new Miniflare({ ...options, ...name === "worker" && assets && { assets },
-    modules, modulesRoot: folder, host: "127.0.0.1", port: 0 });
+  // Wrangler returns its options in Miniflare 4's format.
+  const runtime = new Miniflare(convertV4MiniflareOptions({
+    ...options, ...name === "worker" && assets && { assets },
+    modules, modulesRoot: folder, host: "127.0.0.1", port: 0,
+  }));
   const origin = (await runtime.ready).origin;
   return {
     origin,

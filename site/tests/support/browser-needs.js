@@ -32,7 +32,8 @@ const members = new Map();
 for (const [owner, features] of Object.entries(interfaces)) {
   const isCommon = owner in bcd.javascript.builtins || COMMON_INTERFACES.test(owner);
   for (const [name, feature] of Object.entries(features)) {
-    if (!isCommon || !feature.__compat) continue;
+    const isConstructor = name === owner;
+    if (!isCommon || isConstructor || !feature.__compat) continue;
     members.set(name, [...members.get(name) ?? [], feature]);
   }
 }

@@ -30,8 +30,8 @@ const OPTIONAL = {
     "content-visibility: visible"],
   "a page without scripts is less neat": ["@media (scripting)"],
   "it is our own member of that name": [".bytes", ".command", ".controller", ".difference",
-    ".dispose", ".drop", ".grow", ".move", ".preferences", ".ready", ".resize", ".share", ".watch",
-    ".windows"],
+    ".dispose", ".drop", ".grow", ".move", ".preferences", ".ready", ".resize", ".share", ".switch",
+    ".watch", ".windows"],
 };
 
 test("the build and the message for older browsers have the manual's versions", () => {
@@ -61,6 +61,7 @@ ciTest("the check finds each kind of newer feature", async () => {
     ["a.js", "AbortSignal.any([a])", "AbortSignal.any"],
     ["a.js", "a.union(b).has(1); a.findLast(f)", ".union"],
     ["a.js", "new CloseWatcher()", "CloseWatcher"],
+    ["a.js", "globalThis.HTMLElement; globalThis.CloseWatcher", "CloseWatcher"],
     ["a.js", 'adopt(".a{field-sizing:fixed}")', "field-sizing", "field-sizing: fixed"],
     ["a.css", ".a{.b{color:red}}", "nesting"],
     ["a.css", ".a:popover-open{width:1rcap}", ":popover-open", "unit rcap"],
