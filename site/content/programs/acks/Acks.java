@@ -4,7 +4,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve --fault Produce,error=TOPIC_AUTHORIZATION_FAILED
-//   java -cp "target/dependency/*" Acks.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Acks.java
 
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;

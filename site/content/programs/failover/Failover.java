@@ -5,7 +5,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve --fault Produce,error=NOT_LEADER_OR_FOLLOWER,after=1,times=3
-//   java -cp "target/dependency/*" Failover.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Failover.java
 
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;

@@ -4,7 +4,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve
-//   java -cp "target/dependency/*" Fetching.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Fetching.java
 
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve --partitions 3
-//   java -cp "target/dependency/*" Groups.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Groups.java
 
 import java.time.Duration;
 import java.util.Collection;

@@ -5,7 +5,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve --fault Produce,drop-response,every=2
-//   java -cp "target/dependency/*" Idempotence.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Idempotence.java
 
 import java.time.Duration;
 import java.util.List;

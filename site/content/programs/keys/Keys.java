@@ -4,7 +4,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve --partitions 3
-//   java -cp "target/dependency/*" Keys.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Keys.java
 
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;

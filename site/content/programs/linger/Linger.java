@@ -5,7 +5,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve
-//   java -cp "target/dependency/*" Linger.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Linger.java
 
 import java.util.List;
 import java.util.Properties;

@@ -6,7 +6,7 @@
 //
 //   klog serve
 //   mvn -q dependency:copy -Dartifact=org.xerial:sqlite-jdbc:3.55.0.0
-//   java -cp "target/dependency/*" Outbox.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Outbox.java
 //
 // That takes three example orders, and then sends them. At work, the two halves run side by side.
 // With the argument "shop", the program reads lines such as 17,gold,40 from standard input, and

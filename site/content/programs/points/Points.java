@@ -5,7 +5,7 @@
 //
 //   klog serve
 //   mvn -q dependency:copy -Dartifact=org.xerial:sqlite-jdbc:3.55.0.0
-//   java -cp "target/dependency/*" Points.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Points.java
 //
 // That sends some example orders, and counts them. With the argument "service", the program sends
 // nothing, and reads the topic "orders" until you stop it. Several copies can run at once.

@@ -5,7 +5,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve --fault Produce,error=NOT_ENOUGH_REPLICAS,after=1
-//   java -cp "target/dependency/*" Replicas.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Replicas.java
 
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;

@@ -4,7 +4,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve --fault Produce,delay=1m,after=1
-//   java -cp "target/dependency/*" Timeouts.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Timeouts.java
 
 import java.time.Duration;
 import java.util.List;

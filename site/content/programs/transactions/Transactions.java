@@ -5,7 +5,7 @@
 // Start a fresh broker, and then run this program in another terminal:
 //
 //   klog serve
-//   java -cp "target/dependency/*" Transactions.java
+//   java --enable-native-access=ALL-UNNAMED -cp "target/dependency/*" Transactions.java
 
 import java.time.Duration;
 import java.util.List;
