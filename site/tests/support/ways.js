@@ -193,6 +193,6 @@ export async function buildByHugo() {
 
 /** A CommonMark renderer that lets HTML through, as the generators have it. */
 export async function markdown() {
-  const { default: make } = await import(tool("markdown-it/index.mjs"));
+  const { default: make } = await import(tool("markdown-it/dist/markdown-it.mjs"));
   return /** @type {Markdown} */ (make({ html: true }));
 }
