@@ -134,6 +134,8 @@ type (
 		Fatal     bool
 		Err       kerr.Code // that has caused it, if any
 		Offset    int64     // the position that is out of range or truncated
+
+		DropsPolled bool // the application leaves the work of its last poll undone
 	}
 )
 

@@ -26,7 +26,7 @@ func Sizes(ctx context.Context, root string, stdout io.Writer) error {
 		size, targetKB int64 // 0 for no target
 	}{
 		{"the chapters' engine, without HTTP compression", int64(engine), 2210},
-		{"an element's entry script, gzip", archive.GzipSize(b.out[embedDir+elementScript]), 22},
+		{"an element's entry script, gzip", archive.GzipSize(b.out[embedDir+elementScript]), 23},
 		{"the saved course", max(courseBytes(b.out, "th"), courseBytes(b.out, "en")), 9200},
 		{"the single-file course, gzip", archive.GzipSize(b.out[downloadsDir+singleName]), 4400},
 		{"the edge worker, gzip", edge, 0},

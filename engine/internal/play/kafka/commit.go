@@ -44,6 +44,8 @@ func (l *Loop) commitSync() (progressed bool) {
 	case outcome == kerr.UnknownMemberID, outcome == kerr.IllegalGeneration,
 		l.membership.isStale(outcome):
 		caught.Exception = event.CommitFailedException
+		// The partitions' next owner will read these records, so working on them would repeat them.
+		caught.DropsPolled = l.Settings.CommitsBefore
 	case outcome == kerr.RebalanceInProgress:
 		caught.Exception = event.RebalanceInProgressException
 	case fault.Retriable(outcome):
@@ -51,6 +53,10 @@ func (l *Loop) commitSync() (progressed bool) {
 	default:
 		l.throwFor(nil, outcome)
 		return false
+	}
+	if caught.DropsPolled {
+		l.Polled = nil
+		l.errorHandler.origins = nil
 	}
 	l.cluster.Emit(nil, caught)
 	return true

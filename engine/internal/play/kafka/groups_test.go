@@ -137,3 +137,17 @@ func TestRetryingARecordDoesNotFetchItsBacklogAgain(t *testing.T) {
 		t.Errorf("got %d attempts, want one each second", attempts)
 	}
 }
+
+func TestAFailedCommitBeforeTheWorkLeavesItToTheNextOwner(t *testing.T) {
+	dropped := func(options string) string {
+		return "send a; consumer ann --group g --commit before " + options + "; wait 5s;" +
+			"freeze ann; send b; wait 50s; thaw ann; wait 20s; send c; wait 1s;"
+	}
+	const once = "expect --group g processed=a,b,c repeated=0 skipped= lost=0"
+	playOnThreeBrokers(t, map[string]string{
+		"classic protocol":  dropped("") + once,
+		"consumer protocol": dropped("group.protocol=consumer") + once,
+		"static member":     dropped("--instance i") + once,
+		"error handler":     dropped("--fail-on x --on-error skip") + once,
+	})
+}

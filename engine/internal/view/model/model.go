@@ -117,7 +117,7 @@ func (m *Model) applyWhat(e event.Event) {
 		m.applyCoordinator(what)
 	case event.ConsumerStarted, event.Subscribed, event.Positioned, event.RateChanged,
 		event.ConsumerKilled, event.Polled, event.Processed, event.ProcessingFailed,
-		event.ConsumerExited, event.Membership:
+		event.ConsumerThrew, event.ConsumerExited, event.Membership:
 		m.applyConsumer(e)
 	case event.GroupChanged:
 		m.groupChanged(what)
@@ -157,6 +157,10 @@ func (m *Model) applyConsumer(e event.Event) {
 		m.processed(what)
 	case event.ProcessingFailed:
 		m.processingFailed(m.Partition(e.Partition), what)
+	case event.ConsumerThrew:
+		if what.DropsPolled {
+			m.Consumer(what.Consumer.Name).dropPolled()
+		}
 	case event.ConsumerExited:
 		m.exited(what.Consumer)
 	case event.Membership:

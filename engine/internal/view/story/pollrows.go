@@ -43,6 +43,10 @@ func (pr *pollRows) update(e *entry, p *partition, what any) {
 		pr.consumerEnded(e, pr.actors.consumer(what.Consumer.Name))
 	case event.ConsumerExited:
 		pr.consumerEnded(e, pr.actors.consumer(what.Consumer.Name))
+	case event.ConsumerThrew:
+		if what.DropsPolled {
+			pr.reads.forgetPolled(e, pr.actors.consumer(what.Consumer.Name))
+		}
 	case event.Positioned:
 		pr.reads.noteSeek(p, what)
 		pr.reads.setPosition(e, pr.actors.consumer(what.Consumer.Name), p, what.Offset)

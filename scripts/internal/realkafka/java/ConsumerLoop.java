@@ -117,7 +117,9 @@ final class ConsumerLoop extends Thread implements ConsumerRebalanceListener {
             return;
         }
         LOG.info("{} polled {} up to {}", command.client(), records.count(), reportedPositions);
-        commit("before");
+        if (!commit("before")) {
+            return;
+        }
         for (TopicPartition partition : records.partitions()) {
             process(partition, records.records(partition));
         }
@@ -186,16 +188,19 @@ final class ConsumerLoop extends Thread implements ConsumerRebalanceListener {
         }
     }
 
-    private void commit(String when) {
+    /** Returns false if the commit shows that the consumer has lost its partitions. */
+    private boolean commit(String when) {
         if (!when.equals(command.commit()) || closeTimeout != null) {
-            return;
+            return true;
         }
         try {
             consumer.commitSync();
         } catch (CommitFailedException | RebalanceInProgressException | TimeoutException e) {
             LOG.warn("[clientId={}] continues after {}", command.client(),
                 e.getClass().getSimpleName());
+            return !(e instanceof CommitFailedException);
         }
+        return true;
     }
 
     private void report(String kind, ConsumerRecord<byte[], byte[]> r) {
