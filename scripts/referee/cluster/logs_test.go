@@ -79,6 +79,8 @@ var onlyInJava = []logExcuse{
 var onlyInOurs = []logExcuse{
 	{"(coordinator-only-replica|refused-orders).* WARN A commit.* NOT_COORDINATOR",
 		commitMeetsHandover},
+	{"coordinator-loses-commit .* WARN Could not connect",
+		"while a broker starts, the harness's proxy accepts a connection and then closes it"},
 }
 
 const commitMeetsHandover = "whether a commit reaches a coordinator just as that changes is a race"
