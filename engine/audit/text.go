@@ -117,11 +117,19 @@ func (p *printer) writeUndecided() {
 	}
 }
 
+// placeholderFor names the values of a setting that is ours, since no client's manual has them.
+func (p *printer) placeholderFor(setting string) string {
+	if setting != settings.Commits {
+		return "VALUE"
+	}
+	return p.Language.Say("{0} or {1}", "{0} หรือ {1}", settings.AfterWork, settings.BeforeWork)
+}
+
 func (p *printer) writeQuestion(q judge.Question) {
 	title, line := p.questionTitle(q), placeOf(q)
 	if possibleValue(q).Text == "" {
-		title += p.Language.Say(" Answer with --assume {0}=VALUE", " ตอบด้วย --assume {0}=VALUE",
-			q.Setting)
+		title += p.Language.Say(" Answer with --assume {0}={1}", " ตอบด้วย --assume {0}={1}",
+			q.Setting, p.placeholderFor(q.Setting))
 	}
 	p.paragraph("  ", title)
 	if quote := p.Quote(line, q.Setting); quote != "" {

@@ -209,7 +209,7 @@ func (r *reading) addParts(d *draft, inherited alternatives) {
 			p.isTransactional = false
 		}
 		for _, c := range withEnvFiles {
-			p.exposeTo(c)
+			p.exposeTo(c, r.sharedDraft(d.library, d.side))
 		}
 		r.Parts = append(r.Parts, p)
 	}

@@ -106,13 +106,22 @@ func (r *reading) containersWithEnvFile(d *draft, all alternatives) (found []*co
 	return found
 }
 
+// sets reports whether one of the container's own variables gives a shared setting. Several
+// brokers often repeat a value, and a part keeps only one of them.
+func (c *container) sets(name string, shared *draft) bool {
+	return slices.ContainsFunc(shared.candidates, func(each candidate) bool {
+		return each.name == name && each.Form == scan.Variable && containerOf(each.Entry) == c.id
+	})
+}
+
 // exposeTo doubts the values that a container's unread variables could set or override. Its own
 // variables outrank those, and so do a topic's own settings.
-func (p *Part) exposeTo(c *container) {
+func (p *Part) exposeTo(c *container, shared *draft) {
 	for _, name := range environmentSettings {
 		v := p.given[name]
+		isOwn := v.container == c.id || c.sets(name, shared)
 		switch {
-		case keyOf(name).part() != p.Side, v.isOfTopic, v.container == c.id, v.isProvisional:
+		case keyOf(name).part() != p.Side, v.isOfTopic, isOwn, v.isProvisional:
 			continue
 		case v.Source == "":
 			v = Value{Source: Unknown, Position: c.envFile, isInEnvFile: true, note: p.language.Say(

@@ -73,6 +73,14 @@ func TestWhatAnUnreadFileOfVariablesCouldSet(t *testing.T) {
 	checkAny(t, isMinimumOpen, false, broker+"    environment: [KAFKA_MIN_INSYNC_REPLICAS=2]",
 		broker+"== b\nTopic: a ReplicationFactor: 3 Configs: min.insync.replicas=2",
 		app+envFile+"== b\nnode.id=1\nmin.insync.replicas=2")
+
+	const (
+		ownMinimum = "    environment: [KAFKA_MIN_INSYNC_REPLICAS=2]\n"
+		second     = "  k2:\n    image: apache/kafka\n"
+	)
+	checkAny(t, isMinimumOpen, false, broker+ownMinimum+second+envFile+ownMinimum,
+		oneBroker+ownMinimum+second+envFile+ownMinimum, broker+ownMinimum+second+ownMinimum)
+	checkAny(t, isMinimumOpen, true, broker+ownMinimum+second+envFile)
 }
 
 func TestWhichCommitsAreManual(t *testing.T) {
