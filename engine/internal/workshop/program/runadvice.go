@@ -99,6 +99,12 @@ var runAdvice = []advice{
 		example:  "uint32(data, at)",
 	},
 	{
+		reported: `^builtin_function_or_method has no \.fromkeys`,
+		en:       "Our Python has no dict.fromkeys. Write:",
+		th:       "Python ของเราไม่มี dict.fromkeys ให้เขียนว่า",
+		example:  "{key: 0 for key in keys}",
+	},
+	{
 		reported: `^(?:builtin_function_or_method|function) has no (\.\w+)`,
 		en:       "The value before {0} is a function, which has no {0}. Is a () missing?",
 		th:       "ค่าที่อยู่หน้า {0} เป็น function จึงไม่มี {0} ลืมเติม () หรือเปล่า",
@@ -294,8 +300,8 @@ var runAdvice = []advice{
 	},
 	{
 		reported: `^unknown conversion|^format spec features`,
-		en:       "In our Python, only an f-string takes a width or a precision:",
-		th:       "ใน Python ของเรา กำหนดความกว้างหรือจำนวนทศนิยมได้เฉพาะใน f-string เช่น",
+		en:       "In our Python, only an f-string takes a format, such as a width or a precision:",
+		th:       "ใน Python ของเรา กำหนด format เช่นความกว้างหรือจำนวนทศนิยมได้เฉพาะใน f-string เช่น",
 		example:  `f"{x:5.2f}"`,
 	},
 	{

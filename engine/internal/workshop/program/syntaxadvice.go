@@ -47,6 +47,11 @@ var syntaxAdvice = []advice{
 		example: `"orders"`,
 	},
 	{
+		code: `(^|[^.\w"'])load\s*([-+*/]?=|[,)]|in\b)|\bdef\s+load\b`,
+		en:   `"load" is a keyword in our Python. Choose another name.`,
+		th:   `"load" เป็น keyword ใน Python ของเรา ให้ใช้ชื่ออื่น`,
+	},
+	{
 		code: `^\s*/[/*]`,
 		en:   "Start a comment with #.",
 		th:   "comment ต้องขึ้นต้นด้วย #",
