@@ -83,6 +83,7 @@ func repetitive(t *rapid.T) (data []byte) {
 func TestTheFormatChecksAgreeWithTheLibraries(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		data := repetitive(t)
+		//lint:ignore SA1019 some producers write S2 as Snappy, and such blocks must be refused
 		for _, block := range [][]byte{snappy.Encode(nil, data), s2.Encode(nil, data)} {
 			_, want := snappy.DecodeStrict(nil, block)
 			_, err := decoder.Records(withPayload(batch.CodecSnappy, block))
