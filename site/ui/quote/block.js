@@ -22,7 +22,9 @@ const DECORATIONS = [
 const UNSELECTABLE = ["[style*=user-select:none]", "[aria-hidden*=true]"];
 const LINE_NUMBERS = /^[\d\s]*$/;
 /** What a copy button says, if it has more than a picture. */
-const BUTTON_LABEL = /^([\s!\p{So}]|copy|copied|code|to clipboard|คัดลอก|โค้ด|แล้ว)*$/iu;
+const BUTTON_WORDS = "copy|copied|code|to clipboard|คัดลอก|โค้ด|แล้ว";
+// The bundler escapes Thai in a string but not in a pattern, for a page that is not UTF-8.
+const BUTTON_LABEL = new RegExp(`^([\\s!\\p{So}]|${BUTTON_WORDS})*$`, "iu");
 
 /** The elements in which highlighters wrap one line. */
 const LINES = ["div", "li", "tr", ".line", ".token-line", ".code-line"];
