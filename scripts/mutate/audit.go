@@ -25,8 +25,9 @@ var auditMutations = []mutation{
 		run:      "Provisional",
 	},
 	{
-		name:     "audit ignores an env_file",
-		edits:    []edit{{auditSettingsDir + "draft.go", "p.exposeTo(c)", "_ = c"}},
+		name: "audit ignores an env_file",
+		edits: []edit{{auditSettingsDir + "draft.go",
+			"p.exposeTo(c, r.sharedDraft(d.library, d.side))", "_ = c"}},
 		packages: []string{"./" + auditSettingsDir},
 		run:      "UnreadFileOfVariables",
 	},

@@ -40,7 +40,7 @@ const distanceFromEnd = (pane) =>
 
 test("the tabs work by keyboard, and follow the playhead @smoke", async ({ page, site }) => {
   const { t, tab, pane, axis, chart, menu } = await open({ page, site });
-  await expect(chart("under-replicated").locator("b")).toHaveText("3");
+  await expect(chart("under-replicated").locator("b")).toHaveText("4"); // with __consumer_offsets
   await tab("charts").press("ArrowLeft");
   await expect(tab("topics")).toBeFocused();
   const isr = pane.getByRole("row").nth(1).getByRole("cell").nth(4);

@@ -34,7 +34,7 @@ func (s *runner) needOffsetsLog(c *command) *Error {
 // canSelectOffsetsLog checks a command that has --topic __consumer_offsets.
 func (s *runner) canSelectOffsetsLog(c *command) *Error {
 	switch {
-	case c.Name() != "elect" || !s.model.Settings.KafkaMode:
+	case c.Name() != "elect" || !s.cluster.HostsGroups():
 		return s.impossible(c, errOffsetsInternal, c.Name())
 	case c.Get("--partition").N > 0:
 		return s.impossible(c, errOffsetsPartition)
@@ -44,7 +44,7 @@ func (s *runner) canSelectOffsetsLog(c *command) *Error {
 
 // canShowOffsets refuses to list a log on the brokers while no coordinator has it open.
 func (s *runner) canShowOffsets(c *command) *Error {
-	if !s.model.Settings.KafkaMode || s.cluster.Coordinator() != nil {
+	if !s.cluster.HostsGroups() || s.cluster.Coordinator() != nil {
 		return nil
 	}
 	return cmp.Or(s.needOffsetsLog(c), s.impossible(c, errNoCoordinator))

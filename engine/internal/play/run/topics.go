@@ -46,7 +46,7 @@ func (s *runner) targetsOf(c *command, scope scope) (all []*model.Log, _ *Error)
 	if named.N >= int64(len(nodes)) {
 		return nil, s.impossible(c, errNoBroker, named.Text, named.N+1)
 	}
-	if named.Text == syntax.Coordinator && s.model.Settings.KafkaMode {
+	if named.Text == syntax.Coordinator && s.cluster.HostsGroups() {
 		named.N = int64(s.model.CoordinatorsBroker().ID)
 	}
 	partitions, err := s.partitions(c, scope)

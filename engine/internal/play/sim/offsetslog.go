@@ -17,8 +17,11 @@ var offsetsOverrides = []meta.Override{
 	{Name: "segment.bytes", Text: "262144"},
 }
 
-// OffsetsLog returns their partition. It is nil in step mode, where groups have a machine of their
-// own, and if it needs more replicas than there are brokers.
+// HostsGroups reports whether the groups live on the brokers, as they do in Kafka mode. In step
+// mode, they have a machine of their own.
+func (c *Cluster) HostsGroups() bool { return c.metadata.Settings.OffsetsReplicas > 0 }
+
+// OffsetsLog returns their partition. It is nil if it needs more replicas than there are brokers.
 func (c *Cluster) OffsetsLog() *meta.Partition { return c.offsetsLog }
 
 // createOffsetsLog adds that partition to a new cluster, if it can have one.
@@ -26,7 +29,7 @@ func (c *Cluster) OffsetsLog() *meta.Partition { return c.offsetsLog }
 // Differs from Kafka: there the first FindCoordinator request creates it.
 func (c *Cluster) createOffsetsLog() {
 	s := &c.metadata.Settings
-	if s.OffsetsReplicas == 0 || s.OffsetsReplicas > s.Replicas {
+	if !c.HostsGroups() || s.OffsetsReplicas > s.Replicas {
 		return
 	}
 	t, err := c.metadata.NewTopic(meta.OffsetsTopic, 1, offsetsOverrides, 0)
