@@ -3,9 +3,6 @@
 
 import assert from "node:assert/strict";
 
-import { HtmlRenderer, Parser } from "commonmark";
-import spec from "commonmark-spec";
-
 import { findLessons } from "../../cli/page.js";
 import { QuoteBlocks } from "../../cli/quote-blocks.js";
 import { ciTest } from "../support/tier.js";
@@ -13,18 +10,29 @@ import { ciTest } from "../support/tier.js";
 const MARKDOWN = { isMarkdown: true, isCommonMark: true };
 const TAG = "<klog-quote></klog-quote>";
 
-/** Each example as it is, in a list's item, and in a quotation. The arrow stands for a tab. */
-const examples = spec.tests.flatMap(({ markdown }) => {
+/** The fast tier does not install these packages, so only a test that runs may load them. */
+async function loadReference() {
+  const { HtmlRenderer, Parser } = await import("commonmark");
+  const { default: spec } = await import("commonmark-spec");
+  return {
+    examples: spec.tests.flatMap(({ markdown }) => variantsOf(markdown)),
+    parse: (markdown) => new Parser().parse(markdown),
+    render: (tree) => new HtmlRenderer().render(tree),
+  };
+}
+
+/** An example as it is, in a list's item, and in a quotation. The arrow stands for a tab. */
+function variantsOf(markdown) {
   const text = markdown.replaceAll("→", "\t");
   const behind = (margin) => text.replace(/^(?=[^])/gm, margin);
   return [text, `1. An item\n\n${behind("   ")}`, behind("> ")];
-});
+}
 
 const textOf = ({ lines }) => lines.map(({ text }) => `${text}\n`).join("");
 
-function referenceBlocks(markdown) {
+function codeBlocksOf(tree) {
   const blocks = [];
-  const walker = new Parser().parse(markdown).walker();
+  const walker = tree.walker();
   for (let step; (step = walker.next());) {
     if (step.node.type === "code_block") blocks.push(step.node.literal);
   }
@@ -45,12 +53,13 @@ function quotedIn(text, format) {
   }
 }
 
-ciTest("each code block is the reference parser's, or is marked as not read", (t) => {
+ciTest("each code block is the reference parser's, or is marked as not read", async (t) => {
+  const { examples, parse } = await loadReference();
   let [agreed, unread] = [0, 0];
   for (const markdown of examples) {
     const blocks = findLessons(markdown, MARKDOWN).structure.codeBlocks;
     const read = blocks.filter((block) => !block.unread);
-    assert.deepEqual(read.map(textOf), referenceBlocks(markdown), JSON.stringify(markdown));
+    assert.deepEqual(read.map(textOf), codeBlocksOf(parse(markdown)), JSON.stringify(markdown));
     agreed += read.length;
     unread += blocks.length - read.length;
   }
@@ -58,12 +67,13 @@ ciTest("each code block is the reference parser's, or is marked as not read", (t
   assert.ok(agreed > 50 * unread, "nearly all blocks are read");
 });
 
-ciTest("a tag after an example quotes the block that it has in the rendered page", (t) => {
+ciTest("a tag after an example quotes the block that it has in the rendered page", async (t) => {
+  const { examples, parse, render } = await loadReference();
   const counts = { agreed: 0, warned: 0 };
-  for (const example of examples.filter((each) => referenceBlocks(each).length > 0)) {
+  for (const example of examples.filter((each) => codeBlocksOf(parse(each)).length > 0)) {
     for (const tag of [TAG, `\n${TAG}`, `\n   ${TAG}`, `>\n> ${TAG}`]) {
       const markdown = `${example}${tag}\n`;
-      const html = new HtmlRenderer().render(new Parser().parse(markdown));
+      const html = render(parse(markdown));
       const quoted = quotedIn(markdown, MARKDOWN);
       counts[quoted === "warning" ? "warned" : "agreed"]++;
       if (quoted !== "warning") assert.equal(quoted, quotedIn(html, {}), JSON.stringify(markdown));
