@@ -7,6 +7,7 @@ import { test } from "../support/fixture.js";
 import { openLesson, openPlayground } from "../support/playground.js";
 
 const SCRIPT = `config mode=kafka replicas=3 partitions=3 min.insync.replicas=3
+topic __consumer_offsets min.insync.replicas=1
 producer till retries=0
 consumer cook --group cooks --rate 5/s
 load 3/s
