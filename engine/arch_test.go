@@ -46,11 +46,11 @@ var layers = []string{
 	"internal/repair",
 	"inspect",
 	"internal/server/broker",
-	"internal/view/story internal/view/storytest",
-	"internal/view/transcript internal/view/kafkanote",
-	"internal/view/report internal/view/evidence",
-	"internal/view/model internal/play/control",
+	"internal/view/transcript internal/view/kafkanote internal/play/control",
 	"internal/play/syntax",
+	"internal/view/story internal/view/storytest",
+	"internal/view/report internal/view/evidence",
+	"internal/view/model",
 	"internal/event internal/play/assignor internal/play/isolation",
 	"internal/server/member",
 	"internal/server/controller",
@@ -63,7 +63,7 @@ var layers = []string{
 	"internal/storage/resync internal/storage/atomicfile",
 	"internal/format/request internal/text/narration internal/text/errtext internal/fault",
 	"wire producer internal/format/kafkafmt internal/format/layout internal/storage/logtest",
-	"batch vfs/vfstest internal/text/jsonenc",
+	"batch vfs/vfstest internal/text/jsonenc internal/text/literal",
 	"vfs internal/text/option internal/text/repairhint",
 	"kerr trace crashfs internal/storage/oserr internal/text/textfmt",
 }
@@ -136,6 +136,9 @@ var tooBig = map[string]map[string]string{
 	"./wasm/demos": {
 		"kaenlog/engine/cli":      "its tables are initialised even if unused: use engine/democli",
 		"kaenlog/engine/scenario": "a quote runs only demos",
+
+		"kaenlog/engine/internal/play/syntax": "its tables are initialised even if unused: " +
+			"move what a view needs to text/literal or event",
 	},
 	"./wasm/audit":     {"net/http": "a paste is never sent"},
 	"./wasm/inspector": {"net/http": "the files are never uploaded"},

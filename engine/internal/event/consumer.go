@@ -1,6 +1,9 @@
 package event
 
 import (
+	"strconv"
+	"strings"
+
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 )
@@ -92,6 +95,12 @@ const AtOnce = -1
 
 // RateScale is the rate of one record a second, so that a rate can have three decimals.
 const RateScale = 1000
+
+// RateText writes a rate as a number of records a second.
+func RateText(rate int64) string {
+	decimals := "." + strconv.FormatInt(RateScale+rate%RateScale, 10)[1:]
+	return strconv.FormatInt(rate/RateScale, 10) + strings.TrimRight(decimals, "0.")
+}
 
 // LoopSettings are those of one consumer in Kafka mode, and of its application.
 type LoopSettings struct {

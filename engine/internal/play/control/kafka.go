@@ -58,5 +58,5 @@ func (s *Script) Loop(consumer string, rate int64) string {
 	if rate == event.AtOnce {
 		return s.loops[consumer]
 	}
-	return " --rate " + syntax.RateText(rate) + "/s" + s.loops[consumer]
+	return " --rate " + event.RateText(rate) + "/s" + s.loops[consumer]
 }

@@ -73,7 +73,7 @@ func isBare(word string) bool {
 	return unicode.In(first, unicode.L, unicode.N) && isPlain(word) && !strings.EqualFold(word, "null")
 }
 
-// quote puts all but simple words in quotes. It is stricter than syntax.Quote, because a word in
+// quote puts all but simple words in quotes. It is stricter than literal.Quote, because a word in
 // quotes never gets a note about a probable slip.
 func quote(word string) string {
 	if isBare(word) {

@@ -11,8 +11,8 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/scripts/testtier"
@@ -97,7 +97,7 @@ func (h *clusterHistory) read(n *sim.Replica) replicaLog {
 	}
 	log := replicaLog{offsets, map[int64]entry{}}
 	for r := range recordsFrom(batches, offsets.Start) {
-		log.records[r.Offset] = entry{string(r.Key), syntax.Quote(r.Value)}
+		log.records[r.Offset] = entry{string(r.Key), literal.Quote(r.Value)}
 	}
 	return log
 }
@@ -235,7 +235,7 @@ func (h *clusterHistory) checkDurability(p *meta.Partition) {
 		for it := r.Records.Records(); it.Next() && r.Response != nil &&
 			r.Result.Code == kerr.None; {
 			offset := r.Result.BaseOffset + int64(it.Record().OffsetDelta)
-			if got := committed[offset]; got.value != syntax.Quote(it.Record().Value) {
+			if got := committed[offset]; got.value != literal.Quote(it.Record().Value) {
 				h.failf("lost: %s acknowledged offset %d, which has %v", p.Name(), offset, got)
 			}
 		}

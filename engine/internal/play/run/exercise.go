@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"
 )
 
@@ -124,7 +125,7 @@ func (c checker) uses(start, text string) []string {
 	for _, command := range Commands(syntax.Lines(c.setup + text)) {
 		for _, r := range command.Batch {
 			if add(&records, syntax.RecordText(r.Key, r.Value)); r.Key != nil {
-				add(&keys, syntax.Quote(r.Key))
+				add(&keys, literal.Quote(r.Key))
 			}
 		}
 		for _, v := range command.Values {

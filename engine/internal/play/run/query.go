@@ -8,6 +8,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
 )
@@ -31,7 +32,7 @@ type query struct {
 // values adds those of some records to the list, up to the limit, and returns the list.
 func (q *query) values(all []*model.Record) string {
 	for ; len(all) > 0 && q.list.Len() <= q.limit; all = all[1:] {
-		q.list.Add(syntax.Quote(all[0].Value))
+		q.list.Add(literal.Quote(all[0].Value))
 	}
 	q.omitted += len(all)
 	return q.list.String()

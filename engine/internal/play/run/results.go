@@ -7,6 +7,7 @@ import (
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
@@ -177,9 +178,9 @@ func (f fetchResult) list(name string) string {
 		switch {
 		case r.IsMarker || r.IsDropped:
 		case name == "keys":
-			all.Add(syntax.Quote(r.Key))
+			all.Add(literal.Quote(r.Key))
 		case name == "values":
-			all.Add(syntax.Quote(r.Value))
+			all.Add(literal.Quote(r.Value))
 		default:
 			all.Add(itoa(r.Offset))
 		}

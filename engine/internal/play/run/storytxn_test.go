@@ -9,8 +9,8 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/isolation"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/txn"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/storytest"
 	"kaenlog/scripts/testtier"
 )
@@ -31,7 +31,7 @@ func transactionFacts(s *Session, fact func(...any)) {
 		for i, outcome := range isolation.Outcomes(batches) {
 			if outcome != isolation.Aborted && batches[i].BaseOffset() < lastStable {
 				for r := range recordsFrom(batches[i:i+1], offsets.Start) {
-					fact("readable", p.Name(), syntax.Quote(r.Value))
+					fact("readable", p.Name(), literal.Quote(r.Value))
 				}
 			}
 		}

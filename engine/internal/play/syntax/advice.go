@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -80,7 +81,7 @@ func (p *Parser) advise(c *Command, w word, err *Error) *Error {
 	case typed == "leader" && actsOnLeader(own):
 		advice = p.say(useNoBroker, c.name, event.FirstTopic+"-0")
 	case c.name == "topic" && c.Get("NAME").Text == "create" && len(w) == 1:
-		advice = p.say(didYouMean, "topic "+Brief(Quote(w.data())))
+		advice = p.say(didYouMean, "topic "+Brief(literal.Quote(w.data())))
 	case c.name == "expect" && strings.ContainsAny(typed, "<>"):
 		advice = p.say(useRange)
 	}

@@ -51,16 +51,3 @@ func Brief(text string) string {
 	}
 	return text
 }
-
-// QuoteShort is Quote for a sentence, in which a long key or value is cut off.
-func QuoteShort(data []byte) string {
-	const maxCharacters = 24
-	count := 0
-	for i := range string(data) {
-		count++
-		if count > maxCharacters {
-			return Quote(data[:i]) + "…"
-		}
-	}
-	return Quote(data)
-}

@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/option"
 )
@@ -73,13 +74,7 @@ func readRate(text string) (int64, string, bool) {
 	if !hasUnit {
 		return 0, "0", ok && rate == 0
 	}
-	return rate, RateText(rate) + "/s", ok && rate <= maxRate*event.RateScale
-}
-
-// RateText writes a rate as a number of records a second.
-func RateText(rate int64) string {
-	decimals := "." + itoa(event.RateScale + rate%event.RateScale)[1:]
-	return itoa(rate/event.RateScale) + strings.TrimRight(decimals, "0.")
+	return rate, event.RateText(rate) + "/s", ok && rate <= maxRate*event.RateScale
 }
 
 // Rate returns what load or rate asks for: see event.RateScale.
@@ -275,7 +270,7 @@ func canonicalName(name string) string {
 	if name == "" || strings.HasPrefix(name, `"`) && isPrintable(name) { // it has that form
 		return name
 	}
-	return Quote([]byte(name))
+	return literal.Quote([]byte(name))
 }
 
 func isPrintable(text string) bool {
@@ -285,9 +280,9 @@ func isPrintable(text string) bool {
 
 // ruleText writes a rule in quotes only if more than its commas and equals signs needs them.
 func ruleText(rule string) string {
-	isSpecial := func(r rune) bool { return r != ',' && r != '=' && needsQuotes(r) }
+	isSpecial := func(r rune) bool { return r != ',' && r != '=' && literal.NeedsQuotes(r) }
 	if strings.ContainsFunc(rule, isSpecial) || !utf8.ValidString(rule) {
-		return Quote([]byte(rule))
+		return literal.Quote([]byte(rule))
 	}
 	return rule
 }

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -87,7 +88,7 @@ func jsonEcho(r batch.NewRecord) string {
 	case startsJSON(string(r.Key)):
 		text = strconv.Quote(string(r.Key)) + "=" + text
 	case r.Key != nil:
-		text = Quote(r.Key) + "=" + text
+		text = literal.Quote(r.Key) + "=" + text
 	}
 	return jsonOption.name + " " + text
 }
@@ -143,9 +144,9 @@ func (l *lexer) jsonName() *Error {
 
 func (l *lexer) jsonScalar() *Error {
 	const digits = "0123456789"
-	for _, literal := range []string{"true", "false", "null"} {
-		if strings.HasPrefix(l.line[l.pos:], literal) {
-			l.moveTo(l.pos + len(literal))
+	for _, keyword := range []string{"true", "false", "null"} {
+		if strings.HasPrefix(l.line[l.pos:], keyword) {
+			l.moveTo(l.pos + len(keyword))
 			return nil
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"kaenlog/engine/internal/text/option"
+	"kaenlog/engine/internal/text/literal"
 )
 
 // piece is the text between two unquoted separators.
@@ -63,9 +63,6 @@ func (w word) cut(separator rune) (before, after word) {
 	}
 	return w, nil
 }
-
-// quotes are the straight double quote and the curly ones.
-const quotes = `"“”„`
 
 // lexer splits one line into words.
 type lexer struct {
@@ -136,7 +133,7 @@ func (l *lexer) word() (w word, _ *Error) {
 // piece reads up to white space, or past the first unquoted one of the separators.
 func (l *lexer) piece(separators string) (p piece, err *Error) {
 	start := l.pos
-	for p.column = l.column; l.pos < len(l.line) && isPlain(l.line[l.pos]); l.pos++ {
+	for p.column = l.column; l.pos < len(l.line) && literal.IsPlain(l.line[l.pos]); l.pos++ {
 		l.column++
 	}
 	p.source = l.line[start:l.pos]
@@ -147,7 +144,7 @@ func (l *lexer) piece(separators string) (p piece, err *Error) {
 			p.separator = r
 			break
 		}
-		if !strings.ContainsRune(quotes, r) {
+		if !strings.ContainsRune(literal.Quotes, r) {
 			text = utf8.AppendRune(text, r)
 		} else if text, err = l.quoted(text, r != '"'); err != nil {
 			return p, err
@@ -162,13 +159,10 @@ func (l *lexer) piece(separators string) (p piece, err *Error) {
 	return p, nil
 }
 
-// isPlain reports whether a byte is a whole character, and no space, quote or separator.
-func isPlain(c byte) bool { return c > ' ' && c <= '~' && c != '"' && c != '=' && c != ',' }
-
 // quoted appends the text up to the closing quote. That is one of the opening quote's kind, so the
 // other kind can be part of the text; if the line has none, any quote closes it.
 func (l *lexer) quoted(text []byte, curly bool) ([]byte, *Error) {
-	opened, closers := l.column-1, quotes
+	opened, closers := l.column-1, literal.Quotes
 	if curly && l.lastCurly >= l.pos {
 		closers = "”"
 	} else if !curly && l.lastStraight >= l.pos {
@@ -181,7 +175,7 @@ func (l *lexer) quoted(text []byte, curly bool) ([]byte, *Error) {
 		case r != '\\':
 			text = utf8.AppendRune(text, r)
 		case l.pos == len(l.line):
-		case strings.ContainsRune(quotes, l.peek()):
+		case strings.ContainsRune(literal.Quotes, l.peek()):
 			l.next()
 			text = append(text, '"')
 		case l.peek() == '\'':
@@ -201,27 +195,4 @@ func (l *lexer) quoted(text []byte, curly bool) ([]byte, *Error) {
 		}
 	}
 	return nil, l.fail(opened, errQuote)
-}
-
-// Quote writes a key or a value so that the lexer reads it back, and a terminal shows it as text.
-func Quote(data []byte) string {
-	if data == nil {
-		return "null"
-	}
-	text := string(data)
-	first, _ := utf8.DecodeRuneInString(text)
-	looksLikeOption := strings.HasPrefix(option.Fold(text), "--") ||
-		first != '-' && option.IsDash(first)
-	if text == "" || text == "null" || first == '#' || looksLikeOption || !utf8.ValidString(text) ||
-		strings.ContainsFunc(text, needsQuotes) {
-		return strconv.Quote(text)
-	}
-	return text
-}
-
-func needsQuotes(r rune) bool {
-	if r < utf8.RuneSelf {
-		return !isPlain(byte(r))
-	}
-	return !strconv.IsPrint(r) || strings.ContainsRune(quotes, r)
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -135,7 +136,7 @@ func isDamagedValue(source string, closedLater bool) bool {
 	open := strings.Count(bare, "{") + strings.Count(bare, "[") -
 		strings.Count(bare, "}") - strings.Count(bare, "]")
 	return startsJSON(bare) &&
-		(bare != source || strings.ContainsAny(bare, quotes) || open > 0 && closedLater)
+		(bare != source || strings.ContainsAny(bare, literal.Quotes) || open > 0 && closedLater)
 }
 
 // meantOption returns the option that the first n words spell without its dashes, as in acks=all,

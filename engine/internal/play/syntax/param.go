@@ -9,6 +9,7 @@ import (
 
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/kerr"
 )
@@ -104,7 +105,7 @@ func (p *param) read(w word) (v Value, ok bool) {
 	switch p.kind {
 	case kindSwitch: // it has no value to read
 	case kindName:
-		v.Text, ok = Quote([]byte(text)), text != "" && len(text) <= 255
+		v.Text, ok = literal.Quote([]byte(text)), text != "" && len(text) <= 255
 	case kindError:
 		v.Text, ok = errorName(text)
 	case kindVerdict:
@@ -119,13 +120,13 @@ func (p *param) read(w word) (v Value, ok bool) {
 		v.Data, v.Text, ok = []byte(text), ruleText(text), true // see checkFault
 	case kindKey:
 		_, value := w.cut('=')
-		v.Data, v.Text, ok = w.data(), Quote(w.data()), w.data() != nil && value == nil
+		v.Data, v.Text, ok = w.data(), literal.Quote(w.data()), w.data() != nil && value == nil
 	case kindValue:
 		_, afterEquals := w.cut('=')
 		_, afterComma := w.cut(',')
 		ok = afterEquals == nil && afterComma == nil
 		v.Data = w.data()
-		v.Text = Quote(v.Data)
+		v.Text = literal.Quote(v.Data)
 	default:
 		var read option.Value
 		read, ok = p.spec().Read(text)
@@ -170,7 +171,7 @@ func (p *param) readList(w word) (string, bool) {
 		case isNumeric:
 			items = append(items, itoa(n))
 		case p.kind == kindNames:
-			items = append(items, Quote([]byte(item.text())))
+			items = append(items, literal.Quote([]byte(item.text())))
 		case p.kind == kindMarkers:
 			_, marker, ok := option.Choice(item.text(), "commit|abort")
 			if !ok {
@@ -178,7 +179,7 @@ func (p *param) readList(w word) (string, bool) {
 			}
 			items = append(items, marker)
 		default:
-			items = append(items, Quote(item.data()))
+			items = append(items, literal.Quote(item.data()))
 		}
 	}
 	if p.kind == kindNames {

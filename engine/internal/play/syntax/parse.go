@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/option"
 )
@@ -300,7 +301,7 @@ func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 	if !ok {
 		if _, _, isBroker := option.Choice(w.text(), BrokerNames); isBroker &&
 			param.name == "OFFSET" && findParam(c.options, onOption.name) != nil {
-			return p.fail(w.column(), errNeedsOn, Quote(w.data()))
+			return p.fail(w.column(), errNeedsOn, literal.Quote(w.data()))
 		}
 		usage := param.advice(w, p.language)
 		if c.name == "expect" {
@@ -345,9 +346,9 @@ func (c *Command) addRecord(w word) {
 // RecordText writes a record as send takes it.
 func RecordText(key, value []byte) string {
 	if key == nil {
-		return Quote(value)
+		return literal.Quote(value)
 	}
-	return Quote(key) + "=" + Quote(value)
+	return literal.Quote(key) + "=" + literal.Quote(value)
 }
 
 func findSpec(name string) *spec {

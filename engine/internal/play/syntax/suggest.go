@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -155,7 +156,7 @@ func (c *Command) strayValue(w word) string {
 		last := c.Values[n-1]
 		joined := word{{text: last.Text + w.text()}}
 		if v, ok := last.param.read(joined); ok && v.N > 0 {
-			return last.param.label() + "=" + Quote(joined.data())
+			return last.param.label() + "=" + literal.Quote(joined.data())
 		}
 	}
 	return ""

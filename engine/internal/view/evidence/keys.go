@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -79,7 +79,7 @@ func (p *producerLog) writeKeys(t sendTraffic) {
 		parts = append(parts, p.say(unlistedKeys, len(t.keys)-len(routes)))
 	}
 	if dominant != (keyRoute{}) {
-		key := syntax.QuoteShort([]byte(dominant.key))
+		key := literal.QuoteShort([]byte(dominant.key))
 		parts = append(parts, p.say(dominantKey, key, t.keys[dominant], t.keyed))
 	}
 	p.writeSummary(parts)
@@ -108,7 +108,7 @@ func routesText(routes []keyRoute) string {
 		if i == 0 || route.partition != routes[i-1].partition {
 			partitions = append(partitions, route.partition+":")
 		}
-		partitions[len(partitions)-1] += " " + syntax.QuoteShort([]byte(route.key))
+		partitions[len(partitions)-1] += " " + literal.QuoteShort([]byte(route.key))
 	}
 	return strings.Join(partitions, "; ")
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"
 )
@@ -136,7 +136,7 @@ func (c *consumerLog) processingFailed(partition string, e event.ProcessingFaile
 	default:
 		kind.template = failedAndSkipping
 	}
-	value := syntax.QuoteShort(c.consumer.Released[0].Record.Value)
+	value := literal.QuoteShort(c.consumer.Released[0].Record.Value)
 	c.fold(kind, partition, e.Offset, value, e.Attempt)
 	c.endPollIfDone()
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
 )
@@ -149,7 +149,7 @@ func (r *Reporter) perSecond(rate int64) string {
 	if rate == event.RateScale {
 		return r.say("1 record a second", "วินาทีละ 1 record")
 	}
-	return r.say("{0} records a second", "วินาทีละ {0} record", syntax.RateText(rate))
+	return r.say("{0} records a second", "วินาทีละ {0} record", event.RateText(rate))
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
@@ -186,7 +186,7 @@ func recordNames(words narration.Language, all []*model.Record) string {
 
 func recordName(r *model.Record) string {
 	if r.Value == nil && r.Key != nil {
-		return syntax.QuoteShort(r.Key) + "=null"
+		return literal.QuoteShort(r.Key) + "=null"
 	}
-	return syntax.QuoteShort(r.Value)
+	return literal.QuoteShort(r.Value)
 }

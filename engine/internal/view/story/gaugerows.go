@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
@@ -183,7 +182,7 @@ func rateOf(rate int64) any {
 	if rate == event.AtOnce {
 		return nil
 	}
-	return jsonenc.Raw(syntax.RateText(rate))
+	return jsonenc.Raw(event.RateText(rate))
 }
 
 // lagTrend is about the partitions that a member owns.

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/narration"
@@ -100,9 +99,9 @@ func (mr *markRows) showNews(e *entry, it *report.Item, what any) {
 			mark.th = "ไม่มี coordinator"
 		}
 	case event.LoadChanged:
-		object = syntax.RateText(what.Rate)
+		object = event.RateText(what.Rate)
 	case event.RateChanged:
-		object = syntax.RateText(what.Rate)
+		object = event.RateText(what.Rate)
 	case event.PartitionChanged:
 		object = it.Partitions[0].ShortName()
 		if mr.tables.isShown(at) {

@@ -11,7 +11,6 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
-	"kaenlog/engine/internal/view/transcript"
 )
 
 // record is a row of the table records.
@@ -204,7 +203,7 @@ func (rr *recordRows) newFields(
 	timeMs int64,
 	sequence any,
 ) []any {
-	return append(transcript.AppendRecord(nil, r.Key, r.Value),
+	return append(jsonenc.Object{}.WithRecord(r.Key, r.Value),
 		"name", r.short,
 		"producer", by.id,
 		"partition", partitionID,

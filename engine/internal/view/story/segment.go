@@ -5,7 +5,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
-	"kaenlog/engine/internal/view/transcript"
+	"kaenlog/engine/internal/view/report"
 	"kaenlog/engine/trace"
 )
 
@@ -138,7 +138,7 @@ func (n *segmentNarrator) kept(l *log, cause model.IdleCause) {
 	e.text = n.words.say(
 		"The cleaner of {0} removes nothing{1} ({2}).",
 		"cleaner ของ {0} ไม่ได้ลบอะไร{1} ({2})",
-		l.broker.title, n.words.in(l.partition), transcript.WhyIdle(n.words.Language, l.Log, cause))
+		l.broker.title, n.words.in(l.partition), report.WhyIdle(n.words.Language, l.Log, cause))
 	if cause != model.WithinLimits || limit < 0 {
 		return
 	}

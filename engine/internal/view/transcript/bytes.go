@@ -7,8 +7,8 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/format/layout"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -168,7 +168,7 @@ func fieldText(f layout.Field) string {
 	case int64:
 		return itoa(v)
 	case string:
-		return syntax.Quote([]byte(v))
+		return literal.Quote([]byte(v))
 	}
 	return "null"
 }

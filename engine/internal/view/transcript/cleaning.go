@@ -4,6 +4,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 )
@@ -15,21 +16,8 @@ var (
 		"ลบ {0} ({1} byte) เพราะส่วนที่เหลือยังเต็ม retention.bytes"}
 	deletesByStart = message{"deletes {0} ({1:byte}): it is below the log start",
 		"ลบ {0} ({1} byte) เพราะอยู่ต่ำกว่า log start"}
-	retains    = message{"log start {0}, {1:segment}", "log start {0}, {1} segment"}
-	nothingOld = message{"no segment exceeds a retention limit",
-		"ไม่มี segment ที่เกินขีดจำกัดของ retention"}
-	onlyCompact = message{"cleanup.policy=compact ignores retention.ms and retention.bytes",
-		"cleanup.policy=compact ไม่ใช้ retention.ms และ retention.bytes"}
+	retains = message{"log start {0}, {1:segment}", "log start {0}, {1} segment"}
 
-	onlyActive = message{"skips the active segment, and there is no other: roll first",
-		"ไม่แตะ active segment และยังไม่มี segment อื่น ต้อง roll ก่อน"}
-	uncommitted = message{"stops at the high watermark, {0}", "หยุดที่ high watermark คือ {0}"}
-	tooYoung    = message{"stops at a segment younger than min.compaction.lag.ms",
-		"หยุดที่ segment ที่อายุยังไม่ถึง min.compaction.lag.ms"}
-	watermarkInside = message{"stops at the segment that holds the high watermark, {0}",
-		"หยุดที่ segment ที่มี high watermark อยู่ คือ offset {0}"}
-	openInside = message{"stops at the segment that holds the last stable offset, {0}",
-		"หยุดที่ segment ที่มี last stable offset อยู่ คือ offset {0}"}
 	cleans = message{"cleans below offset {0}: keeps {1:record}",
 		"compact ช่วงก่อน offset {0}: เก็บไว้ {1} record"}
 	andRemoves     = message{", removes {0:older value}", " ลบค่าเก่า {0} ตัว"}
@@ -77,20 +65,8 @@ func (w *Writer) printRetained(at *model.Log, pass event.Retained) {
 	if pass.Deleted {
 		w.printAt(at, "broker", retains, at.Start, len(at.Segments))
 	} else {
-		w.printAt(at, "cleaner", verbatim, WhyIdle(w.words, at, at.WhyRetained()))
+		w.printAt(at, "cleaner", verbatim, report.WhyIdle(w.words, at, at.WhyRetained()))
 	}
-}
-
-var idleCauses = [...]message{model.WithinLimits: nothingOld, model.NoDeletePolicy: onlyCompact,
-	model.NotCommitted: uncommitted, model.OnlyActiveSegment: onlyActive,
-	model.PartlyCommitted: watermarkInside, model.TooYoung: tooYoung}
-
-// WhyIdle says why a pass has removed nothing from a log.
-func WhyIdle(words narration.Language, l *model.Log, cause model.IdleCause) string {
-	if cause == model.OpenTransaction {
-		return words.Format(openInside, l.LastStable)
-	}
-	return words.Format(idleCauses[cause], l.HighWatermark)
 }
 
 func (w *Writer) printCompacted(e event.Event, r partition.CompactionReport) {
@@ -110,7 +86,7 @@ func (w *Writer) printCompacted(e event.Event, r partition.CompactionReport) {
 		}
 		w.printCrash(at.Broker)
 	case r.Skipped:
-		w.printAt(at, "cleaner", verbatim, WhyIdle(w.words, at, at.WhyNotCompacted()))
+		w.printAt(at, "cleaner", verbatim, report.WhyIdle(w.words, at, at.WhyNotCompacted()))
 	default:
 		w.printReport(at, r)
 	}

@@ -4,6 +4,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"
 )
@@ -55,7 +56,7 @@ func (w *Writer) restartConsumer(c *model.Consumer) {
 func (w *Writer) printSkipped(c *model.Consumer) {
 	var values syntax.List
 	for _, r := range c.Skipped {
-		values.Add(syntax.Quote(r.Record.Value))
+		values.Add(literal.Quote(r.Record.Value))
 	}
 	if c.Skipped != nil {
 		w.print("LOST", losesRecords, len(c.Skipped), values.String())
@@ -122,7 +123,7 @@ func (w *Writer) printProcessed(c *model.Consumer, sms bool) {
 	var processed jsonenc.Array
 	repeats := 0
 	for _, work := range c.Done {
-		if value := values.Add(syntax.Quote(work.Record.Value)); work.RepeatsOffset {
+		if value := values.Add(literal.Quote(work.Record.Value)); work.RepeatsOffset {
 			repeated.Add(value)
 			repeats++
 		}

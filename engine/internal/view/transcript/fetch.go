@@ -4,6 +4,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/kerr"
 )
 
@@ -73,7 +74,7 @@ func (w *Writer) printFetch(f event.Fetch, end int64) {
 			continue
 		}
 		count++
-		table.Add(itoa(r.Offset), syntax.Quote(r.Key), syntax.Quote(r.Value))
+		table.Add(itoa(r.Offset), literal.Quote(r.Key), literal.Quote(r.Value))
 		if w.json {
 			all.Add(recordJSON(r.Offset, r.Key, r.Value))
 		}
@@ -129,7 +130,7 @@ func (h *hiddenRecords) add(r event.FetchedRecord, wantsJSON bool) bool {
 		h.markers.Add(itoa(r.Offset))
 	} else if r.IsDropped {
 		h.dropped++
-		if h.values.Add(syntax.Quote(r.Value)); wantsJSON {
+		if h.values.Add(literal.Quote(r.Value)); wantsJSON {
 			h.json.Add(recordJSON(r.Offset, r.Key, r.Value))
 		}
 	}

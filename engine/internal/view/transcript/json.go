@@ -1,9 +1,7 @@
 package transcript
 
 import (
-	"encoding/hex"
 	"strings"
-	"unicode/utf8"
 
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/view/model"
@@ -86,21 +84,6 @@ func (w *Writer) locate(p *model.Partition, o jsonenc.Object) jsonenc.Object {
 	return append(o, "topic", p.Topic.Name, "partition", int64(p.Index))
 }
 
-// AppendRecord adds a key and a value to an object: as text, and also in hex if not UTF-8.
-func AppendRecord(o jsonenc.Object, key, value []byte) jsonenc.Object {
-	return appendData(appendData(o, "key", key), "value", value)
-}
-
-func appendData(fields []any, name string, data []byte) []any {
-	if data == nil {
-		return append(fields, name, nil)
-	}
-	if fields = append(fields, name, string(data)); !utf8.Valid(data) {
-		fields = append(fields, name+"Hex", hex.EncodeToString(data))
-	}
-	return fields
-}
-
 func recordJSON(offset int64, key, value []byte) jsonenc.Object {
-	return AppendRecord(jsonenc.Object{"offset", offset}, key, value)
+	return jsonenc.Object{"offset", offset}.WithRecord(key, value)
 }

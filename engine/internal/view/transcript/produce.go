@@ -283,7 +283,7 @@ func (w *Writer) sendJSON(r *attempt, withRecords bool) jsonenc.Object {
 	fields := make(jsonenc.Object, 0, 8) // reused
 	for _, record := range r.batch.Records {
 		if !w.overflows(len(records)) {
-			records.Add(AppendRecord(fields, record.Key, record.Value))
+			records.Add(fields.WithRecord(record.Key, record.Value))
 		}
 	}
 	return append(o, "records", records)

@@ -7,6 +7,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/partition"
@@ -65,7 +66,7 @@ func (w *Writer) printPartitioning(e event.RecordsQueued) {
 		if index := int64(w.model.Partition(r.Partition).Index); r.Key == nil {
 			turn = index
 		} else if len(hashed) <= keysShown {
-			text := syntax.Brief(syntax.Quote(r.Key)) + " → " + itoa(index)
+			text := syntax.Brief(literal.Quote(r.Key)) + " → " + itoa(index)
 			if !slices.Contains(hashed, text) {
 				hashed = append(hashed, text)
 			}

@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/producer"
@@ -308,7 +309,7 @@ func (w *Writer) showPartitions() error {
 func (w *Writer) logColumns(l *model.Log) ([]string, error) {
 	var values syntax.List
 	for c := range l.Values() {
-		if values.Add(syntax.Quote(c.Record.Value)); w.overflows(values.Len()) {
+		if values.Add(literal.Quote(c.Record.Value)); w.overflows(values.Len()) {
 			break
 		}
 	}

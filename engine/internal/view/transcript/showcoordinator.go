@@ -9,6 +9,7 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
 )
@@ -61,7 +62,7 @@ func (w *Writer) showConsumers() {
 			shown = shown[older:]
 		}
 		for _, r := range shown {
-			processed.Add(syntax.Quote(r.Value))
+			processed.Add(literal.Quote(r.Value))
 		}
 		totals := []string{itoa(c.Lost()), itoa(c.Repeated), processed.String()}
 		if len(c.Positions) == 0 || c.Ended() && w.model.Settings.KafkaMode {
