@@ -125,6 +125,7 @@ type simMode struct{ cluster *Cluster }
 
 func (m simMode) ConfigureBroker(n *sim.Node, cfg *broker.Config) {
 	cfg.Alive = m.cluster.brokers[n.ID].mayJoinISR
+	cfg.Groups = n.GroupHooks()
 }
 
 func (m simMode) BrokerPolled(n *sim.Node) { m.cluster.brokers[n.ID].process.afterPoll() }

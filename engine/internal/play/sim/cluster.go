@@ -61,7 +61,7 @@ type Config struct {
 // Mode is what the machines need from the code that runs a cluster on them.
 type Mode interface {
 	// ConfigureBroker is called before each start of a broker. It sets the functions through which
-	// the broker asks about other machines.
+	// the broker asks about other machines, and reports on its groups.
 	ConfigureBroker(n *Node, cfg *broker.Config)
 
 	// BrokerPolled is called after each Node.Poll, unless the broker is down.

@@ -115,7 +115,6 @@ func (n *Node) Start() error {
 		FS:       n.fs,
 		NowMs:    c.NowMs,
 		Trace:    func(p *meta.Partition) trace.Sink { return process{n, b, p} },
-		Groups:   n.groupHooks(),
 		Demo:     c.cfg.Demo,
 	}
 	c.mode.ConfigureBroker(n, &cfg)

@@ -50,7 +50,8 @@ func (c *Cluster) isHidden(p *meta.Partition) bool { return p != nil && p == c.o
 // log.
 func (n *Node) Coordinator() *Coordinator { return n.coordinator }
 
-func (n *Node) groupHooks() broker.GroupHooks {
+// GroupHooks returns what a broker that may become the coordinator needs in its Config.
+func (n *Node) GroupHooks() broker.GroupHooks {
 	observe := func(e group.Event) {
 		if n.coordinator != nil && n.coordinator.IsCurrent() {
 			n.coordinator.observe(e)

@@ -40,18 +40,22 @@ type Cluster struct {
 	answered     []*produce // whose responses their producers have yet to handle
 	resumedCalls int        // how often a call has continued after a wait
 
-	brokersTimer *sim.Timer // see runBrokers
+	// askCoordinator is checkTransaction. It is nil until the first NewTransactor, before which no
+	// broker takes a transaction.
+	askCoordinator func(leader *sim.Node, req txn.Check) []error
+
+	brokersTimer *sim.Timer // see runBrokers; nil until the first Wait
 	waitEndMs    int64      // of the current Wait
 }
 
-// New returns a cluster whose brokers are down.
+// New returns a cluster whose brokers are down. It leaves the timers and askCoordinator to their
+// first users, so that wasm/demos links neither replication nor the coordinators.
 func New(cfg sim.Config) *Cluster {
 	c := &Cluster{}
 	c.Cluster = sim.New(cfg, simMode{c})
 	c.clients = client.NewPool(c.Cluster)
-	c.groups = newGroups(c.Cluster)
+	c.groups = &groups{cluster: c.Cluster}
 	c.markers = newMarkerSender(c.Cluster)
-	c.brokersTimer = c.NewTimer(sim.BrokersTurn, c.runBrokers)
 	return c
 }
 
@@ -103,7 +107,7 @@ type simMode struct{ cluster *Cluster }
 
 func (m simMode) ConfigureBroker(n *sim.Node, cfg *broker.Config) {
 	cfg.Alive = func(id replica.ID) bool { return m.cluster.Nodes()[id].Reachable() }
-	cfg.Transactions.Check = func(req txn.Check) []error { return m.cluster.checkTransaction(n, req) }
+	cfg.Transactions.Check = func(req txn.Check) []error { return m.cluster.askCoordinator(n, req) }
 }
 
 func (simMode) AssignRoles(n *sim.Node, partitions []*meta.Partition) error {

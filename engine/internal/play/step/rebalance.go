@@ -14,13 +14,7 @@ import (
 type groups struct {
 	cluster *sim.Cluster
 	members []*Consumer // of all groups, oldest first; some may have ended since the last add
-	timer   *sim.Timer  // see tick
-}
-
-func newGroups(cluster *sim.Cluster) *groups {
-	g := &groups{cluster: cluster}
-	g.timer = cluster.NewTimer(sim.GroupsTurn, g.tick)
-	return g
+	timer   *sim.Timer  // see tick; nil until the first add
 }
 
 // Members returns the members of all groups that have not ended, oldest first.
@@ -37,7 +31,12 @@ func (g *groups) living() []*Consumer {
 	return slices.DeleteFunc(slices.Clone(g.members), hasEnded)
 }
 
-func (g *groups) add(c *Consumer) { g.members = append(g.living(), c) }
+func (g *groups) add(c *Consumer) {
+	if g.timer == nil {
+		g.timer = g.cluster.NewTimer(sim.GroupsTurn, g.tick)
+	}
+	g.members = append(g.living(), c)
+}
 
 // reconnect is called after a restart of the coordinator.
 func (g *groups) reconnect() {

@@ -41,6 +41,7 @@ func (c *Cluster) NewTransactor(name, id string) (*Transactor, error) {
 	if err := c.StartTransactions(); err != nil {
 		return nil, err
 	}
+	c.askCoordinator = c.checkTransaction
 	producer := c.startProducer(event.ProducerStarted{
 		Name:            name,
 		Acks:            partition.AcksAll,

@@ -3,6 +3,8 @@ package step
 import (
 	"errors"
 	"math"
+
+	"kaenlog/engine/internal/play/sim"
 )
 
 // Wait lets time pass. The followers keep up, the members send heartbeats, and whatever has a
@@ -11,6 +13,9 @@ import (
 // Differs from Kafka: Kafka checks for lag every half of the limit, and for expired producers every
 // ten minutes.
 func (c *Cluster) Wait(ms int64) error {
+	if c.brokersTimer == nil {
+		c.brokersTimer = c.NewTimer(sim.BrokersTurn, c.runBrokers)
+	}
 	c.waitEndMs = c.NowMs() + ms
 	c.brokersTimer.Set(c.NowMs())
 	err := c.Advance(c.waitEndMs, func(fire func() error) error { return fire() })

@@ -106,7 +106,7 @@ func (b *Broker) checkTransaction(req *request.Produce, producer txn.Producer) {
 		}
 	}
 	check := txn.Check{ID: *req.TransactionalID, Producer: producer, Version: protocolOf(req)}
-	for i, err := range joinTransaction(check, partitions, b.askCoordinator) {
+	for i, err := range joinTransaction(check, partitions, b.cfg.Transactions.Check) {
 		if code := kerr.CodeOf(err); code == kerr.NotCoordinator ||
 			code == kerr.ConcurrentTransactions && check.Version == txn.V1 {
 			err = errUnchecked.WithCause(err)
@@ -117,10 +117,8 @@ func (b *Broker) checkTransaction(req *request.Produce, producer txn.Producer) {
 	}
 }
 
-func (b *Broker) askCoordinator(req txn.Check) []error {
-	if ask := b.cfg.Transactions.Check; ask != nil {
-		return ask(req)
-	}
+// askOwnCoordinator is the TxnHooks.Check of a broker with a data root.
+func (b *Broker) askOwnCoordinator(req txn.Check) []error {
 	c, err := b.TxnCoordinator()
 	if err != nil {
 		return slices.Repeat([]error{err}, len(req.Partitions))

@@ -70,6 +70,7 @@ func (b *Broker) OpenRoot() error {
 	}
 	b.root = &root{unlock: sync.OnceFunc(unlock), deleted: map[string][16]byte{},
 		idsByName: emptyInMemory}
+	b.cfg.Transactions.Check = b.askOwnCoordinator
 	if err := b.load(counts); err != nil {
 		return errors.Join(withRepair(err), b.Close())
 	}

@@ -14,12 +14,13 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// TxnHooks connect transactions to a driver. Both may be nil, and neither may call this broker.
+// TxnHooks connect transactions to a driver. Neither may call this broker.
 type TxnHooks struct {
-	// Observe is called in the events' order, once their records are stored.
+	// Observe is called in the events' order, once their records are stored. It may be nil.
 	Observe func(txn.Event)
 
-	// Check carries a leader's question to a coordinator that is not on this broker.
+	// Check carries a leader's question to the coordinator. A driver whose broker takes transactions
+	// must set it, unless it calls OpenRoot: that broker asks its own coordinator.
 	Check func(txn.Check) []error
 }
 
