@@ -1,4 +1,5 @@
-// Package demo has the demos: short runs of the broker that print what happened.
+// Package demo has the demos: short runs of the broker that print what happened. To run one, find
+// it with SpecOf, get its Options from Spec.Parse, and call Do.
 //
 // Each demo is one file, such as produce.go, which registers its names, its flags, its code and its
 // English text. The command line, the wasm modules, the HTTP API and the elements all follow from

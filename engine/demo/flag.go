@@ -83,16 +83,15 @@ func (f Flag) spec() option.Spec {
 	return s
 }
 
-// canonical returns a value as Values spells it, or false if the flag does not take it.
-func (f Flag) canonical(text string) (string, bool) {
-	v, ok := f.spec().Read(text)
+// canonical returns a value as Values spells it.
+func (f Flag) canonical(v option.Value) string {
 	switch f.Kind {
 	case KindInt:
-		return decimal(v.N), ok
+		return decimal(v.N)
 	case KindBool:
-		return strconv.FormatBool(v.N == 1), ok
+		return strconv.FormatBool(v.N == 1)
 	}
-	return v.Text, ok
+	return v.Text
 }
 
 // Set is the text given for one flag, by Name or JSON name.
@@ -123,15 +122,26 @@ func (s Spec) Read(given []Set) (Values, error) {
 		}
 	}
 	for _, g := range given {
-		f, ok := s.FlagOf(g.Name)
-		if !ok {
-			return nil, &FlagError{Field: g.Name, Found: g.Text}
+		f, v, err := s.check(g)
+		if err != nil {
+			return nil, err
 		}
-		if values[f.Name], ok = f.canonical(g.Text); !ok {
-			return nil, &FlagError{Field: f.Name, JSON: f.JSON, Found: g.Text, Allowed: f.Allowed()}
-		}
+		values[f.Name] = f.canonical(v)
 	}
 	return values, nil
+}
+
+// check returns the flag that was given, and its value.
+func (s Spec) check(g Set) (Flag, option.Value, error) {
+	f, ok := s.FlagOf(g.Name)
+	if !ok {
+		return f, option.Value{}, &FlagError{Field: g.Name, Found: g.Text}
+	}
+	v, ok := f.spec().Read(g.Text)
+	if !ok {
+		return f, v, &FlagError{Field: f.Name, JSON: f.JSON, Found: g.Text, Allowed: f.Allowed()}
+	}
+	return f, v, nil
 }
 
 // Int reads a decimal integer as every option does: Thai digits and an editor's dash are accepted,

@@ -2,12 +2,12 @@ package demo
 
 import (
 	"strconv"
-	"strings"
 
 	"kaenlog/engine/internal/text/option"
 )
 
-// Options are the values of all flags of all demos; a demo reads only its own.
+// Options are the values of all flags of all demos; a demo reads only its own. Spec.Parse returns
+// them checked, and with their defaults.
 type Options struct {
 	Acks              int16
 	Batches           int
@@ -19,61 +19,51 @@ type Options struct {
 	Dir               string // "": in memory
 	English           bool   // instead of Thai
 	Story             bool   // also return messages and state, by section
-
-	// extra has a line NAME=VALUE for each flag that has no field above, so that a new demo can
-	// declare flags in its own file. It is not a map, because Options must stay comparable.
-	extra string
 }
 
 // Parse checks a demo's flags as Read does, and returns their values.
 func (s Spec) Parse(given []Set) (Options, error) {
-	values, err := s.Read(given)
-	var o Options
+	var defaults []Set
 	for _, f := range s.Flags {
-		if _, ok := values[f.Name]; ok {
-			o.set(f.Name, values)
+		if f.Default != "" {
+			defaults = append(defaults, Set{f.Name, f.Default})
 		}
 	}
-	return o, err
+	var o Options
+	for _, g := range append(defaults, given...) {
+		f, v, err := s.check(g)
+		if err != nil {
+			return Options{}, err
+		}
+		o.set(f, v)
+	}
+	return o, nil
 }
 
-// set copies one flag's value.
-func (o *Options) set(flag string, values Values) {
-	switch flag {
+// set stores a flag's value in its field.
+func (o *Options) set(f Flag, v option.Value) {
+	switch f.Name {
 	case "acks":
-		o.Acks = int16(values.Int(flag))
+		o.Acks = int16(v.N)
 	case "batches":
-		o.Batches = int(values.Int(flag))
+		o.Batches = int(v.N)
 	case "truncate-tail":
-		o.TruncateTail = values.Bool(flag)
+		o.TruncateTail = v.N == 1
 	case "pid":
-		o.PID = values.Int(flag)
+		o.PID = v.N
 	case "seq":
-		first, last, _ := option.Range(values[flag])
-		o.SeqFirst, o.SeqLast = int32(first), int32(last)
+		o.SeqFirst, o.SeqLast = int32(v.N), int32(v.Last)
 	case "resend":
-		o.Resend = values.Bool(flag)
+		o.Resend = v.N == 1
 	case "now-ms":
-		o.NowMs = values.Int(flag)
+		o.NowMs = v.N
 	case "lang":
-		o.English = values[flag] == "en"
+		o.English = v.Text == "en"
 	case "story":
-		o.Story = values.Bool(flag)
+		o.Story = v.N == 1
 	case "dir":
-		o.Dir = values[flag]
-	default:
-		o.extra += flag + "=" + values[flag] + "\n"
+		o.Dir = v.Text
 	}
-}
-
-// extraFlags returns the values of the flags that have no field in Options.
-func (o Options) extraFlags() Values {
-	values := Values{}
-	for line := range strings.Lines(o.extra) {
-		name, text, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "=")
-		values[name] = text
-	}
-	return values
 }
 
 // values returns the options as Run.Flags lists them.
@@ -112,24 +102,8 @@ func (o Options) value(f Flag) any {
 		if o.Dir != "" {
 			return o.Dir
 		}
-	default:
-		return o.extraFlags().typed(f)
 	}
 	return nil
-}
-
-// typed returns a flag's value as an int64, a bool or a string, or nil if the flag has no value.
-func (v Values) typed(f Flag) any {
-	text, ok := v[f.Name]
-	switch {
-	case !ok:
-		return nil
-	case f.Kind == KindInt:
-		return v.Int(f.Name)
-	case f.Kind == KindBool:
-		return v.Bool(f.Name)
-	}
-	return text
 }
 
 // golden reports whether the options are those of the demo's golden files. Each language has such a

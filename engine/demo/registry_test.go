@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo/golden"
+	"kaenlog/engine/internal/text/option"
 )
 
 func TestEachNameFindsItsOwnDemo(t *testing.T) {
@@ -31,16 +32,17 @@ func TestEachGoldenFileBelongsToOneDemo(t *testing.T) {
 	}
 }
 
-func TestAFlagWithoutAFieldKeepsItsValue(t *testing.T) {
-	spec := Spec{Name: "scratch", Flags: []Flag{
-		{Name: "copies", JSON: "copies", Kind: KindInt, Default: "2", Max: 9},
-		{Name: "loud", JSON: "loud", Kind: KindBool, Default: "false"},
-	}}
-	options, err := spec.Parse([]Set{{Name: "loud", Text: "yes"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if flags := options.extraFlags(); flags.Int("copies") != 2 || !flags.Bool("loud") {
-		t.Errorf("got %v, want copies=2 and loud=true", flags)
+func TestEachFlagHasAFieldInOptions(t *testing.T) {
+	for _, spec := range Specs() {
+		for _, f := range spec.Flags {
+			var o Options
+			o.set(f, option.Value{N: 1, Last: 1, Text: "en"})
+			if o == (Options{}) {
+				t.Errorf("%s --%s is not stored: add it to Options.set", spec.Name, f.Name)
+			}
+			if o.value(f) == nil && !o.Story { // a run shows that flag by having a story
+				t.Errorf("%s --%s is not in Run.Flags: add it to Options.value", spec.Name, f.Name)
+			}
+		}
 	}
 }
