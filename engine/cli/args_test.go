@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/cliargs"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -58,12 +59,14 @@ func TestFlagsAreRead(t *testing.T) {
 		{"dedup-demo --resend", func(o *demo.Options) { o.Resend = true }},
 		{"recovery-demo --dir d --now-ms=1", func(o *demo.Options) { o.Dir, o.NowMs = "d", 1 }},
 	} {
-		var f fake
 		words := strings.Split(c.line, " ")
+		spec, _ := specOf(words[0])
 		want := defaults(t, words[0])
 		c.want(&want)
-		if r := Run(words, f.env(t)); r.Exit != 0 || f.calls != 1 || f.o != want {
-			t.Errorf("klog %s: exit %d %s\n got %+v\nwant %+v", c.line, r.Exit, r.Stderr, f.o, want)
+		args, readErr := cliargs.Read(syntaxOf(spec), words[1:])
+		got, err := spec.Parse(args.Given)
+		if readErr != nil || err != nil || got != want || args.JSON {
+			t.Errorf("klog %s: %v, %v\n got %+v\nwant %+v", c.line, readErr, err, got, want)
 		}
 	}
 }
@@ -212,11 +215,12 @@ func TestWrongWords(t *testing.T) {
 		{[]string{"recovery-demo", "--dir", "a\x00"},
 			`recovery-demo: invalid --dir "a\x00": use a UTF-8 path`},
 	} {
-		var f fake
-		r := Run(c.words, f.env(t))
-		if r.Exit != 2 || len(r.Stdout) != 0 || f.calls != 0 ||
+		env, fsys := inMemory(t)
+		r := Run(c.words, env)
+		written, _ := fsys.ReadDir(".")
+		if r.Exit != 2 || len(r.Stdout) != 0 || len(written) != 0 ||
 			!strings.HasPrefix(r.Stderr, "klog: "+c.want) {
-			t.Errorf("klog %.80q: %d runs, %+v\nwant klog: %s", c.words, f.calls, r, c.want)
+			t.Errorf("klog %.80q: wrote %v, %+v\nwant klog: %s", c.words, written, r, c.want)
 			continue
 		}
 		lines := strings.Split(strings.TrimSuffix(r.Stderr, "\n"), "\n")

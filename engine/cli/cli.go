@@ -7,12 +7,9 @@
 package cli
 
 import (
-	"errors"
 	"io"
-	"io/fs"
 	"path"
 	"strings"
-	"unicode/utf8"
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
@@ -36,9 +33,6 @@ type Env struct {
 	// Place gives the file system in which the path of a --dir, or the PATH of dump, verify
 	// and recover, lies, and its name there.
 	Place func(dir string) (fsys vfs.FS, name string, err error)
-
-	// Do runs a demo; nil stands for demo.Do.
-	Do func(spec demo.Spec, fsys vfs.FS, o demo.Options) (*demo.Run, error)
 
 	// Stdout takes what dump, verify and recover tell while they look, so that a report on a
 	// large file needs no memory for it; nil: it is gathered in Result.Stdout.
@@ -163,65 +157,7 @@ func runCommand(spec demo.Spec, command string, args []string, env Env) Result {
 	if isTool(spec) {
 		return runTool(spec, words, env)
 	}
-	run, err := env.Demo(spec, words.Given)
-	bad, isFlag := errors.AsType[*demo.FlagError](err)
-	switch {
-	case isFlag:
-		return wrong(command+": "+flagMessage("--"+bad.Field, bad), usageLine(spec))
-	case err != nil:
-		what := "klog: " + command + ": " + OneLine(err.Error()) + "\n"
-		return Result{Exit: ExitFailed, Stderr: what}
-	}
-	var out []byte
-	if words.JSON {
-		out = append(AppendRun(out, run), '\n')
-	} else {
-		out = append(out, run.Text()...)
-	}
-	return Result{Stdout: out, Run: run}
-}
-
-// Demo runs one demo with the flags given by name; the run's own flags show the directory
-// as it was given, wherever Place found it.
-//
-// Errors: *demo.FlagError for wrong words, before anything is touched; any other for a run
-// that failed.
-func (env Env) Demo(spec demo.Spec, given []demo.Set) (*demo.Run, error) {
-	o, err := spec.Parse(given)
-	if err != nil {
-		return nil, err
-	}
-	dir := o.Dir
-	var fsys vfs.FS
-	if dir != "" {
-		if !utf8.ValidString(dir) || strings.IndexByte(dir, 0) >= 0 {
-			return nil, &demo.FlagError{Field: "dir", JSON: "dir", Found: dir,
-				Allowed: "a UTF-8 path without NUL bytes"}
-		}
-		if fsys, o.Dir, err = env.Place(dir); err != nil {
-			return nil, newDirError(dir, "", err)
-		}
-		if !fs.ValidPath(o.Dir) {
-			return nil, newDirError(dir, "", fs.ErrInvalid)
-		}
-	}
-	do := env.Do
-	if do == nil {
-		do = demo.Do
-	}
-	run, err := do(spec, fsys, o)
-	if err != nil {
-		if dir != "" {
-			err = newDirError(dir, o.Dir, err)
-		}
-		return nil, err
-	}
-	for i := range run.Flags {
-		if run.Flags[i].Name == "dir" {
-			run.Flags[i].V = dir
-		}
-	}
-	return run, nil
+	return env.runDemo(spec, command, words)
 }
 
 // Wrong is the answer to a command line that can't be taken apart into words.

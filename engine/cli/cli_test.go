@@ -2,74 +2,52 @@ package cli
 
 import (
 	"errors"
+	"path"
 	"strings"
 	"testing"
 
 	"kaenlog/engine/demo"
+	"kaenlog/engine/demo/golden"
 	"kaenlog/engine/internal/cliargs"
-	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
 
-// fake is an Env whose demos only write down what they were called with.
-type fake struct {
-	calls int
-	spec  demo.Spec
-	o     demo.Options
-	err   error
-}
-
-func (f *fake) env(t *testing.T) Env {
+// inMemory returns an Env with an empty file system, and that file system.
+func inMemory(t *testing.T) (Env, vfs.FS) {
 	t.Helper()
 	fsys, err := vfs.NewMemory()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Env{
-		Place: InTree(fsys),
-		Do: func(spec demo.Spec, _ vfs.FS, o demo.Options) (*demo.Run, error) {
-			f.calls++
-			f.spec, f.o = spec, o
-			if f.err != nil {
-				return nil, f.err
-			}
-			flags := []demo.Value{}
-			if o.Dir != "" {
-				flags = append(flags, demo.Value{Name: "dir", V: o.Dir})
-			}
-			return &demo.Run{Demo: spec.Name, Flags: flags, Sections: []demo.Section{
-				{ID: "one", Title: "หนึ่ง", Lines: []demo.Line{{ID: "title", Text: "== หนึ่ง =="}}},
-				{ID: "two", Title: "สอง", Lines: []demo.Line{{ID: "title", Text: "== สอง =="}}},
-			}, Events: []trace.Entry{{Step: 1, Event: trace.Rolled{Base: 3}}}}, nil
-		},
-	}
+	return Env{Place: InTree(fsys)}, fsys
 }
 
-func TestADemosTextIsPrintedWhole(t *testing.T) {
-	var f fake
-	r := Run([]string{"idem-demo"}, f.env(t))
-	const want = "== หนึ่ง ==\n\n== สอง ==\n"
-	if string(r.Stdout) != want || r.Exit != 0 || r.Stderr != "" {
-		t.Fatalf("got %+v, want stdout %q", r, want)
-	}
-	if r.Run == nil || f.spec.Name != "dedup" {
-		t.Fatalf("ran %q, run %v", f.spec.Name, r.Run)
+func TestADemosTextIsPrintedWholeUnderEitherName(t *testing.T) {
+	for _, name := range []string{"dedup-demo", "idem-demo"} {
+		r := Run([]string{name, "--resend"}, Env{})
+		if string(r.Stdout) != golden.Text("07-idem") || r.Exit != 0 || r.Stderr != "" {
+			t.Fatalf("%s: got %+v", name, r)
+		}
+		if r.Run == nil || r.Run.Demo != "dedup" {
+			t.Fatalf("%s ran %v", name, r.Run)
+		}
 	}
 }
 
 func TestJSONIsOneLineAndEndsWithALineEnding(t *testing.T) {
-	var f fake
-	r := Run([]string{"recovery-demo", "--format", "json"}, f.env(t))
+	r := Run([]string{"recovery-demo", "--format", "json"}, Env{})
 	if want := string(AppendRun(nil, r.Run)) + "\n"; string(r.Stdout) != want || r.Exit != 0 {
 		t.Fatalf("got %q, want %q", r.Stdout, want)
 	}
 }
 
 func TestAFailedDemoPrintsOneLineOnStderrAndNothingElse(t *testing.T) {
-	f := fake{err: errors.New("the tail\nwas not\tcut\u2028at all")}
+	env := Env{Place: func(string) (vfs.FS, string, error) {
+		return nil, "", errors.New("the disk\nwas not\tfound\u2028at all")
+	}}
 	for _, format := range []string{"text", "json"} {
-		r := Run([]string{"produce-demo", "--format", format}, f.env(t))
-		want := "klog: produce-demo: the tail was not cut at all\n"
+		r := Run([]string{"produce-demo", "--dir", "d", "--format", format}, env)
+		want := "klog: produce-demo: --dir d: the disk was not found at all\n"
 		if r.Exit != 1 || len(r.Stdout) != 0 || r.Stderr != want || r.Run != nil {
 			t.Errorf("%s: got %+v, want stderr %q", format, r, want)
 		}
@@ -87,58 +65,42 @@ func TestADirectoryStaysWithinTheTreeAndIsShownAsTyped(t *testing.T) {
 		{"-x", "-x"},
 		{"ข้อมูล", "ข้อมูล"},
 	} {
-		var f fake
-		r := Run([]string{"produce-demo", "--dir=" + c.dir}, f.env(t))
-		if r.Exit != 0 || f.o.Dir != c.name {
-			t.Errorf("--dir %q went to %q, want %q (%s)", c.dir, f.o.Dir, c.name, r.Stderr)
+		env, fsys := inMemory(t)
+		r := Run([]string{"produce-demo", "--dir=" + c.dir}, env)
+		if _, err := fsys.Stat(path.Join(c.name, segmentName)); r.Exit != 0 || err != nil {
+			t.Errorf("--dir %q did not go to %q: %v (%s)", c.dir, c.name, err, r.Stderr)
 			continue
 		}
-		if got := r.Run.Flags[0].V; got != c.dir {
+		if got := r.Run.Flags[len(r.Run.Flags)-1].V; got != c.dir {
 			t.Errorf("--dir %q is shown as %q", c.dir, got)
 		}
 	}
 }
 
 func TestAFileSystemThatCantBeReachedIsAFailure(t *testing.T) {
-	var f fake
 	for _, place := range []func(string) (vfs.FS, string, error){
 		func(string) (vfs.FS, string, error) { return nil, "", errors.New("gone") },
 		func(string) (vfs.FS, string, error) { return nil, "../up", nil },
 	} {
-		env := f.env(t)
-		env.Place = place
-		r := Run([]string{"produce-demo", "--dir", "d"}, env)
+		r := Run([]string{"produce-demo", "--dir", "d"}, Env{Place: place})
 		const want = "klog: produce-demo: --dir d: "
-		if r.Exit != 1 || !strings.HasPrefix(r.Stderr, want) || f.calls != 0 {
-			t.Errorf("got %+v after %d runs", r, f.calls)
+		if r.Exit != 1 || !strings.HasPrefix(r.Stderr, want) || r.Run != nil {
+			t.Errorf("got %+v", r)
 		}
 	}
 }
 
-func TestWrongWordsFoundByTheDemoAreStillWrongWords(t *testing.T) {
-	f := fake{err: &demo.FlagError{Field: "seq", JSON: "seq", Found: "0..9", Allowed: "less"}}
-	r := Run([]string{"idem-demo"}, f.env(t))
-	const want = `klog: idem-demo: invalid --seq "0..9": use less` + "\n"
-	if r.Exit != 2 || !strings.HasPrefix(r.Stderr, want) {
-		t.Fatalf("got %+v", r)
-	}
-}
-
 func TestHelpGoesToStdout(t *testing.T) {
-	var f fake
 	for _, line := range []string{
 		"help", "--help", "-h", "-help", "help help", "--help --help",
 		"help produce-demo", "--help produce-demo", "produce-demo --help", "produce-demo -h",
 		"produce-demo --acks 1 -help", "produce-demo --bogus --help", "produce-demo word --help",
 		"help dedup-demo", "dedup-demo --help", "help version",
 	} {
-		r := Run(strings.Fields(line), f.env(t))
-		if r.Exit != 0 || r.Stderr != "" || !strings.HasPrefix(string(r.Stdout), "klog") {
+		r := Run(strings.Fields(line), Env{})
+		if r.Exit != 0 || r.Stderr != "" || r.Run != nil || !strings.HasPrefix(string(r.Stdout), "klog") {
 			t.Errorf("klog %s: got %+v", line, r)
 		}
-	}
-	if f.calls != 0 {
-		t.Errorf("help ran %d demos", f.calls)
 	}
 }
 
@@ -168,21 +130,11 @@ func TestHelpShowsEveryFlagWithItsBoundsAndDefault(t *testing.T) {
 	}
 }
 
-func TestTheExampleInHelpHasTheGoldenFlags(t *testing.T) {
+func TestTheExampleInHelpPrintsTheGoldenOutput(t *testing.T) {
 	for _, spec := range demo.Specs() {
-		var f fake
 		words := strings.Fields(GoldenCommand(spec))
-		if r := Run(words[1:], f.env(t)); r.Exit != 0 {
-			t.Fatalf("%v: %+v", words, r)
-		}
-		var golden []demo.Set
-		for _, fl := range spec.Flags {
-			if fl.Golden != "" {
-				golden = append(golden, demo.Set{Name: fl.Name, Text: fl.Golden})
-			}
-		}
-		if want, err := spec.Parse(golden); err != nil || f.o != want {
-			t.Errorf("%v gives %+v, want %+v (%v)", words, f.o, want, err)
+		if r := Run(words[1:], Env{}); string(r.Stdout) != golden.Text(spec.GoldenName) {
+			t.Errorf("%v: %+v", words, r)
 		}
 	}
 }

@@ -13,18 +13,12 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// failing runs a demo in typed, which lies at name in its file system, and which fails with
-// the text; it gives what stands on standard error after the command.
+// failing returns what follows the command on standard error, if a demo fails with the text. Its
+// directory was typed, and has this name in its file system.
 func failing(t *testing.T, typed, name, text string) string {
 	t.Helper()
-	f := fake{err: errors.New(text)}
-	env := f.env(t)
-	inTree := env.Place
-	env.Place = func(dir string) (vfs.FS, string, error) {
-		fsys, _, err := inTree(dir)
-		return fsys, name, err
-	}
-	r := Run([]string{"produce-demo", "--dir=" + typed}, env)
+	spec, _ := specOf("produce-demo")
+	r := demoFailure(spec, "produce-demo", newDirError(typed, name, errors.New(text)))
 	told, ok := strings.CutPrefix(r.Stderr, "klog: produce-demo: ")
 	told, line := strings.CutSuffix(told, "\n")
 	if r.Exit != 1 || len(r.Stdout) != 0 || !ok || !line {
@@ -124,11 +118,19 @@ func TestNothingThatIsNotSeenReachesTheTerminal(t *testing.T) {
 	}
 }
 
-func TestAFailureInADirectoryKeepsItsCause(t *testing.T) {
-	f := fake{err: fmt.Errorf("x: %w", fs.ErrPermission)}
+func TestAFailureInADirectoryKeepsItsCauseAndShowsThePathAsTyped(t *testing.T) {
+	env, fsys := inMemory(t)
+	if err := fsys.MkdirAll("x/mine"); err != nil {
+		t.Fatal(err)
+	}
+	file, err := fsys.Create("x/mine/letter.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
 	spec, _ := demo.SpecOf("produce-demo")
-	_, err := f.env(t).Demo(spec, []demo.Set{{Name: "dir", Text: "/x"}})
-	if !errors.Is(err, fs.ErrPermission) {
+	_, err = env.DemoInDir(spec, demo.Options{Dir: "/x"})
+	if !errors.Is(err, demo.ErrForeign) || !strings.Contains(err.Error(), "/x/mine") {
 		t.Errorf("got %v", err)
 	}
 }

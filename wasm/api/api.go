@@ -21,9 +21,6 @@ type API struct {
 	fsys  vfs.FS // made at the first call that needs it
 	meter *meter // nil: calls have no limit
 
-	// do runs a demo; nil stands for demo.Do.
-	do func(demo.Spec, vfs.FS, demo.Options) (*demo.Run, error)
-
 	// again runs each demo until one fails, and gives none: in the build endless.
 	again bool
 }
@@ -65,7 +62,10 @@ func (a *API) Demo(name string, given []demo.Set) (res Result, err error) {
 
 // run runs a demo for a call that is alone.
 func (a *API) run(spec demo.Spec, given []demo.Set) (*demo.Run, *Error) {
-	run, err := a.env().Demo(spec, given)
+	run, err := a.once(spec, given)
+	for a.again && err == nil {
+		run, err = a.once(spec, given)
+	}
 	if a.meter.isSpent() { // whatever the engine made of it
 		return nil, &Error{Name: ErrorName, Code: CodeBudget, Message: errSpent.Error(), cause: err}
 	}
@@ -116,24 +116,15 @@ func (a *API) alone(call func()) {
 	done = true
 }
 
-func (a *API) env() cli.Env { return cli.Env{Place: a.place, Do: a.perform} }
+func (a *API) env() cli.Env { return cli.Env{Place: a.place} }
 
-// perform implements cli.Env's Do.
-func (a *API) perform(spec demo.Spec, fsys vfs.FS, o demo.Options) (*demo.Run, error) {
-	for {
-		run, err := a.once(spec, fsys, o)
-		if err != nil || !a.again {
-			return run, err
-		}
+func (a *API) once(spec demo.Spec, given []demo.Set) (*demo.Run, error) {
+	o, err := spec.Parse(given)
+	if err != nil {
+		return nil, err
 	}
-}
-
-func (a *API) once(spec demo.Spec, fsys vfs.FS, o demo.Options) (*demo.Run, error) {
-	if a.do != nil {
-		return a.do(spec, fsys, o)
-	}
-	if o.Dir != "" || a.meter == nil {
-		return demo.Do(spec, fsys, o)
+	if o.Dir != "" {
+		return a.env().DemoInDir(spec, o)
 	}
 	memory, err := a.memory()
 	if err != nil {

@@ -236,14 +236,27 @@ func TestADirectoryThatHoldsAnythingElseIsRefusedAndLeftAsItIs(t *testing.T) {
 	}
 }
 
-func TestAPanicLeavesTheNextCallAWorkingAPI(t *testing.T) {
+// failingFS is a file system on which making a directory calls a function instead.
+type failingFS struct {
+	vfs.FS
+	fail func() error
+}
+
+func (f failingFS) MkdirAll(string) error { return f.fail() }
+
+func apiThatFails(t *testing.T, fail func() error) *API {
+	t.Helper()
 	a := New()
-	a.do = func(_ demo.Spec, fsys vfs.FS, _ demo.Options) (*demo.Run, error) {
-		if _, err := fsys.Create("left-open"); err != nil {
-			return nil, err
-		}
-		panic("index out of range")
+	memory, err := a.memory()
+	if err != nil {
+		t.Fatal(err)
 	}
+	a.fsys = failingFS{memory, fail}
+	return a
+}
+
+func TestAPanicLeavesTheNextCallAWorkingAPI(t *testing.T) {
+	a := apiThatFails(t, func() error { panic("index out of range") })
 	func() {
 		defer func() {
 			e := PanicError(recover())
@@ -251,20 +264,19 @@ func TestAPanicLeavesTheNextCallAWorkingAPI(t *testing.T) {
 				t.Errorf("got %+v", e)
 			}
 		}()
-		a.Run([]string{"produce-demo", "--dir", "."})
+		a.Run([]string{"produce-demo", "--dir", "d"})
 	}()
-	a.do = nil
 	if r := a.Run([]string{"produce-demo", "--dir", "d"}); r.Exit != 0 {
 		t.Errorf("the next call: %s", r.Stderr)
 	}
 }
 
 func TestAFailedRunIsAnErrorWithItsCause(t *testing.T) {
-	a, cause := New(), errors.New("the\nwindow did not shrink")
-	a.do = func(demo.Spec, vfs.FS, demo.Options) (*demo.Run, error) { return nil, cause }
-	_, err := a.Demo("dedup", nil)
+	cause := errors.New("the\ndisk is gone")
+	a := apiThatFails(t, func() error { return cause })
+	_, err := a.Demo("dedup", []demo.Set{{Name: "dir", Text: "d"}})
 	e := ErrorOf(err)
-	if e.Code != CodeFailed || e.Field != "" || e.Message != "the window did not shrink" ||
+	if e.Code != CodeFailed || e.Field != "" || !strings.HasSuffix(e.Message, "the disk is gone") ||
 		!errors.Is(err, cause) {
 		t.Errorf("got %+v", e)
 	}

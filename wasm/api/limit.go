@@ -16,7 +16,8 @@ var errSpent = errors.New("the call exceeded the operation limit of the main thr
 // Limit lets each call from now on do no more than so many steps, a step being one call of its
 // file system, and has it pause now and then. It is for a program whose host can't end it while it
 // computes. A demo that comes to the limit fails with CodeBudget, and the file system is empty
-// then; a command line fails as on a full disk. Inspect, Experiment and Play limit themselves.
+// then. A command line with a path fails as on a full disk; without one, a demo's flags bound its
+// work. Inspect, Experiment and Play limit themselves.
 func (a *API) Limit(steps int64, pause func()) {
 	a.meter = &meter{most: steps, pause: pause}
 }
