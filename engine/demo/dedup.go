@@ -14,7 +14,7 @@ import (
 func init() {
 	register(definition{
 		Spec: Spec{
-			Name: "dedup", Commands: []string{"idem-demo", "dedup-demo"}, Function: "dedupDemo",
+			Name: "dedup", Commands: []string{"dedup-demo", "idem-demo"}, Function: "dedupDemo",
 			GoldenName: "07-idem",
 			Summary:    "show how an idempotent producer avoids duplicates",
 			Flags: []Flag{

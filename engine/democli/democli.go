@@ -22,7 +22,7 @@ type Command struct {
 	options demo.Options
 }
 
-// Parse reads the arguments of klog, such as {"idem-demo", "--resend"}.
+// Parse reads the arguments of klog, such as {"dedup-demo", "--resend"}.
 //
 // Errors: a command that is not a demo; the flags that klog refuses; and --story with
 // --format json, because this package builds no story.

@@ -22,7 +22,7 @@ func TestManualTables(t *testing.T) {
 func TestTheManualListsTheFlagsOfTheDemos(t *testing.T) {
 	table := manualSection(t, "demos.md", "## Flags of the demos")
 	flag := regexp.MustCompile("`--.*?`")
-	for _, demo := range []string{"produce-demo", "idem-demo", "recovery-demo"} {
+	for _, demo := range []string{"produce-demo", "dedup-demo", "recovery-demo"} {
 		for _, name := range flag.FindAllString(helpTable(t, "flag", demo, "--help"), -1) {
 			if !strings.Contains(table, "| "+name+" |") {
 				t.Errorf("demos.md does not list %s of %s", name, demo)

@@ -9,7 +9,7 @@
 //	const go = new Go();
 //	const { instance } = await WebAssembly.instantiate(wasmBytes, go.importObject);
 //	go.run(instance);
-//	const { bytes } = await klog.runDemo("klog idem-demo --resend");
+//	const { bytes } = await klog.runDemo("klog dedup-demo --resend");
 //	console.log(new TextDecoder().decode(bytes)); // engine/demo/golden/07-idem.txt
 //
 // From here, a call goes to engine/democli, which reads the flags, and to engine/demo, which starts

@@ -3,7 +3,7 @@ package demos
 import "testing"
 
 func TestEveryWayToStartKlogNamesTheSameCommand(t *testing.T) {
-	const want = `klog idem-demo --resend="true"`
+	const want = `klog dedup-demo --resend="true"`
 	for _, line := range []string{
 		"idem-demo --resend",
 		"klog idem-demo --resend",
