@@ -216,7 +216,7 @@ func TestWhateverTheReaderTypesIsOneRecord(t *testing.T) {
 		var steps []struct {
 			Request struct{ Records []map[string]any }
 		}
-		got := pressButton(t, "", "send", request{"record": value})
+		got := pressButton(t, "", "send", request{"record": value, "wholeSteps": "true"})
 		want := []map[string]any{{"key": nil, "value": value}}
 		if json.Unmarshal(got.Steps, &steps) != nil || len(steps) != 1 ||
 			!reflect.DeepEqual(steps[0].Request.Records, want) {

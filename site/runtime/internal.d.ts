@@ -288,7 +288,12 @@ export type PlaygroundRequest = (PlaygroundEdit | {}) & {
   /** add the evidence tables to a story in Kafka mode */
   evidence?: boolean;
   newest: boolean;
+  /** give each step all the fields of a PlayStep, which only an author's own script reads */
+  wholeSteps?: boolean;
 };
+
+/** The fields of a step that the widgets read. The playground's answers may have no others. */
+export type BriefStep = Pick<PlayStep, "line" | "command" | "ok" | "text" | "nowMs" | "kafkaNotes">;
 
 /** What the controls can do at one point of a script. The lists have the names of buttons. */
 export interface ControlState {
@@ -319,7 +324,8 @@ export type StoredBatch = NonNullable<PlayStep["batch"]> & {
 };
 
 /** A run of the script and then of the goal's commands that act, up to the line that is unmet. */
-export interface GoalCheck extends Pick<PlayResult, "story" | "steps"> {
+export interface GoalCheck extends Pick<PlayResult, "story"> {
+  steps: BriefStep[];
   /** the first step of the goal */
   first: number;
   /** those commands, as a script */
@@ -335,7 +341,8 @@ export interface IncidentGoal {
   points: { timeMs: number; state: "met" | "missed" | "open"; text: string }[];
 }
 
-export interface PlaygroundAnswer extends PlayResult {
+export interface PlaygroundAnswer extends Omit<PlayResult, "steps"> {
+  steps: BriefStep[];
   /** only in the answer to an incident's replay */
   incident?: { alertMs: number; goals: IncidentGoal[] };
   goal?: {
@@ -374,7 +381,7 @@ export interface PartialAnswer extends Required<Pick<PlaygroundAnswer, "script" 
   | "controls" | "events" | "startMs" | "nowMs" | "bytes" | "stderr" | "elapsedMs">> {
   from: number;
   /** they replace those from that index on */
-  steps: PlayStep[];
+  steps: BriefStep[];
   /** the events to add to each of these steps; a tick has no key event, and may have none at all */
   story: { steps: StoryEvent[][] };
 }

@@ -84,8 +84,8 @@ async function quote() {
 /** @returns {Promise<Row[]>} */
 async function press() {
   const values = await withColdPage(browser, `${site.url}en/playground.html`,
-    (page) => pressTimes(page, 200, ROUNDS));
-  return [{ what: "from Send to its first frame, after 200 lines", unit: "ms", values }];
+    (page) => pressTimes(page, 100, ROUNDS));
+  return [{ what: "from Send to its first frame, after 100 lines", unit: "ms", values }];
 }
 
 /**

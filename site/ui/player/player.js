@@ -18,7 +18,8 @@ import { accountOf } from "./selection.js";
 import { Surface, measureSoon } from "./surface.js";
 import { tracksOf } from "./tracks.js";
 
-/** @import { PlayStep, Story } from "../../embed/klog.mjs" */
+/** @import { Story } from "../../embed/klog.mjs" */
+/** @import { BriefStep } from "../../runtime/internal.js" */
 /** @import { Child } from "../dom.js" */
 /** @import { Layout } from "../layouts.js" */
 /** @import { Guess } from "../stage/emphasis.js" */
@@ -32,7 +33,7 @@ import { tracksOf } from "./tracks.js";
 /** @typedef {"stage" | "sentence" | "kafkaNotes" | "lanes" | "tools"} SurfaceName */
 /**
  * @typedef {object} LoadOptions
- * @property {PlayStep[]} [steps]
+ * @property {BriefStep[]} [steps]
  * @property {Record<string, string>} [icons]
  * @property {boolean} [hasBytes]
  * @property {boolean} [hasLag]

@@ -1,6 +1,7 @@
 // A story as one list of events, with the state after any of them.
 
-/** @import { PlayStep, Story, StoryChange, StoryEvent, StoryTables } from "../../embed/klog.mjs" */
+/** @import { Story, StoryChange, StoryEvent, StoryTables } from "../../embed/klog.mjs" */
+/** @import { BriefStep } from "../../runtime/internal.js" */
 
 /** @typedef {{ [Table in keyof StoryTables]: Map<string, StoryTables[Table]> }} State */
 /** @typedef {StoryEvent & { index: number, step: number }} Event index counts from 0 */
@@ -15,7 +16,7 @@ const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segme
 export class Recording {
   /**
    * @param {Story} story
-   * @param {PlayStep[]} [steps] of a script; a demo has none
+   * @param {BriefStep[]} [steps] of a script; a demo has none
    */
   constructor(story, steps = []) {
     this.story = story;
@@ -35,7 +36,7 @@ export class Recording {
   /**
    * Takes the same story after it has grown at its end, and reads only what is new.
    * @param {Story} story
-   * @param {PlayStep[]} steps
+   * @param {BriefStep[]} steps
    */
   append(story, steps) {
     const { events, starts } = this;

@@ -1,6 +1,7 @@
 // Marks a run against the author's goal and expected output.
 
 import { compare } from "../compare.js";
+import { nameOfStep } from "../control-table.js";
 import { differenceText } from "../difference.js";
 
 /** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
@@ -36,5 +37,6 @@ export function verdictOf(t, golden, answer, { isGuided, isSolution, isSwitch })
   }
   if (isComparable) return say("same", "play.same", { bytes: bytes.length });
   if (expected) return say("own", "play.changed");
-  return say("own", isSwitch && steps.some(({ request }) => request) ? "play.replayed" : "");
+  const hasSent = steps.some(({ command }) => nameOfStep(command) === "send");
+  return say("own", isSwitch && hasSent ? "play.replayed" : "");
 }

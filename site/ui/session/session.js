@@ -309,9 +309,10 @@ export class ScriptSession {
    * @param {Call} call
    */
   request(edit, call, script = this.script) {
-    const { engine, lang, controller } = this.#context;
+    const { engine, lang, controller, course } = this.#context;
     const { goal, setup, commands, views } = this.#lesson;
     const options = { ...edit, lang, goal, setup, commands, everyStep: this.isGuided && !edit,
+      wholeSteps: !course, // an author's page may read them in klog-result
       newest: views.includes("batch"), ...views.includes("evidence") && { evidence: true } };
     const monitored = { ...call, monitor: controller.monitor(call.signal) };
     const reply = callPlayground(engine, script, options, monitored);

@@ -13,7 +13,7 @@ export type Verdict = Outcome & { difference?: Difference | null };
 
 export interface SessionOptions {
   /** `run` must pass ScriptSession.run to the controller, unless a listener cancels it */
-  context: Pick<Context, "engine" | "controller" | "lang" | "run" | "update">;
+  context: Pick<Context, "engine" | "controller" | "course" | "lang" | "run" | "update">;
   /** the author's script, and the rules that the engine applies to the reader's */
   lesson: { script: string; setup: string; goal: string; commands: string; views: string[] };
   /** the script to open with, if it is not the author's */

@@ -10,7 +10,8 @@ import { retrySweep } from "./retry.js";
 
 export { default as styles } from "../css/sweeps.css";
 
-/** @import { ExperimentName, ExperimentResult, PlayStep, Story } from "../../embed/klog.mjs" */
+/** @import { ExperimentName, ExperimentResult, Story } from "../../embed/klog.mjs" */
+/** @import { BriefStep } from "../../runtime/internal.js" */
 /** @import { Child } from "../dom.js" */
 /** @import { Context, Translate } from "../types.js" */
 
@@ -33,12 +34,12 @@ export { default as styles } from "../css/sweeps.css";
  * Adds the button, Stop and the status line to a sweep.
  * @param {string} name
  * @param {Sweep} create
- * @returns {(t: Translate, context: Context) => (steps: PlayStep[] | null) => Child}
+ * @returns {(t: Translate, context: Context) => (steps: BriefStep[] | null) => Child}
  */
 const withControls = (name, create) => (t, context) => {
   const { engine, lang } = context;
   const controller = context.addController();
-  /** @type {PlayStep[]} of the playground's script */
+  /** @type {BriefStep[]} of the playground's script */
   let script = [];
   const run = () => void controller.run(async (call) => {
     const settings = script.map(({ command }) => command)

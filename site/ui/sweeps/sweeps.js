@@ -2,10 +2,10 @@
 
 import { Lazy } from "../lazy.js";
 
-/** @import { PlayStep } from "../../embed/klog.mjs" */
+/** @import { BriefStep } from "../../runtime/internal.js" */
 /** @import { Child } from "../dom.js" */
 /** @import { Context, Translate } from "../types.js" */
-/** @typedef {(steps: PlayStep[] | null) => Child} SweepView */
+/** @typedef {(steps: BriefStep[] | null) => Child} SweepView */
 
 const NAMES = ["retry-sweep", "crash-sweep", "cut-append", "cut-sweep"];
 const lazyViews = new Lazy(() => import("./sweep-views.js"));

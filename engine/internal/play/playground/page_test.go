@@ -78,6 +78,7 @@ func (p *page) do(edits string) (last reply) {
 }
 
 func (p *page) call(r request) (got reply, session *run.Session) {
+	r["wholeSteps"] = "true" // they have the most that can differ from a replay
 	maps.Copy(r, p.lesson)
 	r["after"] = strconv.Itoa(p.Events)
 	data, session := p.engine([]byte(p.Script), r)

@@ -135,8 +135,9 @@ type playground struct {
 
 func newPlayground(script string, request map[string]string, monitor run.Monitor) *playground {
 	words := narration.Language{Thai: request["lang"] == "th"}
-	s := run.New(run.Options{Thai: words.Thai, JSON: true, Story: true, Goal: request["goal"],
-		Playground: true, Evidence: request["evidence"] == "true", Monitor: monitor})
+	s := run.New(run.Options{Thai: words.Thai, JSON: request["wholeSteps"] == "true", Story: true,
+		Goal: request["goal"], Playground: true, Evidence: request["evidence"] == "true",
+		Monitor: monitor})
 	return &playground{Session: s, request: request, script: script, words: words,
 		rules: run.NewRules(words, request["setup"], request["commands"])}
 }

@@ -16,8 +16,8 @@ const codeScript = "script"
 // gets them there, and leaves this session as it is.
 func (s *Session) replay(story bool) *Session {
 	again := New(Options{Thai: s.options.Thai, MaxBytes: s.options.MaxBytes, Story: story,
-		JSON: story && s.options.Playground, Playground: s.options.Playground,
-		Evidence: s.options.Evidence, MaxOperations: s.options.MaxOperations, Done: s.options.Done,
+		Playground: s.options.Playground, Evidence: s.options.Evidence,
+		MaxOperations: s.options.MaxOperations, Done: s.options.Done,
 		Unwatched: !story}) // a story ends where the transcript exceeds its limit
 	for _, c := range s.commands {
 		again.Run(c)

@@ -56,7 +56,8 @@ type Options struct {
 	CallerYields bool
 
 	// Playground adds feedback and the check's story to the goal's JSON, and leaves out the commands
-	// that a story offers. It allows Tick and Amend.
+	// that a story offers. It allows Tick and Amend. Without JSON, its steps are brief: see
+	// transcript.Writer.ListSteps.
 	Playground bool
 
 	// ForOperator limits a story in Kafka mode to what an operator could see.
@@ -123,6 +124,7 @@ func New(o Options) *Session {
 		s.watcher = kafkanote.New(s.model, words)
 		if o.Playground {
 			s.out.AllowAmending()
+			s.out.ListSteps()
 		}
 	}
 	if o.Story {
@@ -339,7 +341,5 @@ func (s *Session) addKafkaNotes(c *command) {
 	for _, n := range s.KafkaNotes[s.earlierKafkaNotes:] {
 		all = append(all, jsonenc.Object{"id", n.ID, "message", n.Message})
 	}
-	if all != nil {
-		s.out.Field("kafkaNotes", all)
-	}
+	s.out.SetKafkaNotes(all)
 }

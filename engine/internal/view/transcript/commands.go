@@ -87,7 +87,7 @@ func (w *Writer) Acted() {
 		w.noteUnusedFaults()
 		w.describeProducer(w.model.Producer(from))
 	case "deliver":
-		w.Field("delivered", w.step.delivered)
+		w.setField("delivered", w.step.delivered)
 	case "poll":
 		w.printPoll(w.model.Consumer(from))
 	case "process":

@@ -40,8 +40,8 @@ func (w *Writer) DescribeGroups() {
 			offsets = append(offsets, offset.Fields(g.Name))
 		}
 	}
-	w.Field("groupStates", states)
-	w.Field("groupOffsets", offsets)
+	w.setField("groupStates", states)
+	w.setField("groupOffsets", offsets)
 }
 
 func (w *Writer) printToolGroup(g evidence.Group) {
@@ -122,8 +122,8 @@ func (w *Writer) DescribeTopics() {
 			w.write("  \t", labelledFields(evidence.PartitionColumns, row), "\n")
 		}
 	}
-	w.Field("topicConfigs", topics)
-	w.Field("topicPartitions", partitions)
+	w.setField("topicConfigs", topics)
+	w.setField("topicPartitions", partitions)
 }
 
 func labelledFields(columns []evidence.Column, row jsonenc.Object) string {
@@ -162,5 +162,5 @@ func (w *Writer) Logs(name string) {
 		w.print(w.reporter.Clock(line.TimeMs), verbatim, level+" "+text)
 		lines = append(lines, line.Fields())
 	}
-	w.Field("logLines", lines)
+	w.setField("logLines", lines)
 }

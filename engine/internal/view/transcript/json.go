@@ -21,10 +21,10 @@ func (w *Writer) appendStep(ok bool) {
 		w.appendBroker(&brokers, b.Logs[0])
 	}
 	w.brokersJSON = brokers
-	c := w.step.command
-	w.steps.Add(jsonenc.Object{"line", c.Line, "command", strings.Join(c.Echo, " "), "ok", ok,
-		"text", string(w.step.text), "nowMs", w.model.NowMs, "events", events, "brokers", brokers})
-	if w.steps.Extend(w.step.detail); w.model.IsReplicated() || w.model.Settings.KafkaMode {
+	w.steps.Add(append(w.briefStep(ok), "events", events, "brokers", brokers))
+	w.steps.Extend(w.step.detail)
+	w.addKafkaNotes()
+	if w.model.IsReplicated() || w.model.Settings.KafkaMode {
 		p := w.model.Partitions[0]
 		cluster := jsonenc.Object{"leader", p.LeaderName(), "leaderEpoch", int64(p.Epoch),
 			"isr", p.ISR.Names()}
@@ -38,8 +38,23 @@ func (w *Writer) appendStep(ok bool) {
 	}
 }
 
-// Field sets one of the command's own fields in the step's JSON.
-func (w *Writer) Field(name string, value any) { *w.step.field(name) = value }
+func (w *Writer) briefStep(ok bool) jsonenc.Object {
+	c := w.step.command
+	return jsonenc.Object{"line", c.Line, "command", strings.Join(c.Echo, " "), "ok", ok,
+		"text", string(w.step.text), "nowMs", w.model.NowMs}
+}
+
+// SetKafkaNotes sets the step's field kafkaNotes, which nil leaves out.
+func (w *Writer) SetKafkaNotes(notes jsonenc.List) { w.step.kafkaNotes = notes }
+
+func (w *Writer) addKafkaNotes() {
+	if w.step.kafkaNotes != nil {
+		w.steps.Extend(jsonenc.Object{"kafkaNotes", w.step.kafkaNotes})
+	}
+}
+
+// setField sets one of the command's own fields in the step's JSON.
+func (w *Writer) setField(name string, value any) { *w.step.field(name) = value }
 
 // describe sets a field of the step's JSON. build runs only if JSON is wanted.
 func (w *Writer) describe(name string, build func() jsonenc.Object) {

@@ -93,7 +93,7 @@ func (w *Writer) settledKafka() {
 			w.printFetchEnded(ended.Fetch)
 		}
 	}
-	switch w.Field("news", all); {
+	switch w.setField("news", all); {
 	case isWait:
 		w.printSummary()
 	case !st.printsNews || len(st.text) > st.printed:
@@ -127,7 +127,7 @@ func (w *Writer) printSummary() {
 		w.print(line.Kind, verbatim, line.Text())
 	}
 	w.print("clock", clock, w.reporter.Clock(w.model.NowMs))
-	w.Field("traffic", jsonenc.Object{"sent", t.Sent, "acknowledged", t.Acknowledged, "failed",
+	w.setField("traffic", jsonenc.Object{"sent", t.Sent, "acknowledged", t.Acknowledged, "failed",
 		t.Failed,
 		"waiting", waiting, "processed", t.Processed, "slowestAckMs", t.SlowestAckMs})
 	for _, g := range w.model.Groups {

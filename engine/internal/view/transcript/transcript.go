@@ -24,7 +24,8 @@ import (
 type Writer struct {
 	words    narration.Language
 	model    *model.Model
-	json     bool
+	json     bool  // each step has JSON, with all its fields
+	isBrief  bool  // or else each step has JSON with only a few: see ListSteps
 	maxBytes int64 // of the text and the JSON together
 
 	// These exist only in Kafka mode, once the cluster is up.
@@ -56,6 +57,8 @@ type step struct {
 	delivered jsonenc.Array  // the delayed requests that arrived
 	groups    []*model.Group // those that the command has concerned
 
+	kafkaNotes jsonenc.List
+
 	deduplicated    []*model.Partition // where a new batch was taken for a retry
 	isResending     bool               // the JSON leaves out the records
 	allTransactions bool               // the JSON lists all transactional ids, changed or not
@@ -80,6 +83,10 @@ func New(m *model.Model, words narration.Language, json bool, maxBytes int64) *W
 	return &Writer{words: words, model: m, json: json, maxBytes: maxBytes,
 		origins: map[origin]*model.Batch{}}
 }
+
+// ListSteps makes a writer without JSON keep Steps all the same, with only the fields that every
+// page reads: line, command, ok, text, nowMs and kafkaNotes.
+func (w *Writer) ListSteps() { w.isBrief = !w.json }
 
 // Begin starts the step of a command. Acting, Acted and Settled follow if it runs, and then End.
 func (w *Writer) Begin(c *syntax.Command) {
@@ -111,8 +118,12 @@ func (w *Writer) End(ok, keep bool) (fits bool) {
 		w.text = append(w.text, '\n')
 	}
 	w.text = append(w.text, w.step.text...)
-	if w.json && !w.overflows(0) {
+	switch {
+	case w.json && !w.overflows(0):
 		w.appendStep(ok)
+	case w.isBrief:
+		w.steps.Add(w.briefStep(ok))
+		w.addKafkaNotes()
 	}
 	fits = !w.step.overflow && int64(len(w.text)+len(w.steps)) <= w.maxBytes
 	if !fits || !keep {
