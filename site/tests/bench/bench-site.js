@@ -70,7 +70,7 @@ async function firstRun() {
 async function quote() {
   const rounds = await repeat(SLOW_ROUNDS, () => firstRuns(browser, site));
   return [
-    { what: "all that a quote downloads for its first Run, gzip", unit: "kB", goal: 1250,
+    { what: "all that a quote downloads for its first Run, gzip", unit: "kB", goal: 1100,
       values: rounds.map(({ quote }) => quote.kB) },
     { what: "all that `<klog-demo>` downloads for its first Run, gzip", unit: "kB",
       values: rounds.map(({ demo }) => demo.kB) },
