@@ -61,7 +61,7 @@ var layers = []string{
 	"internal/storage/txnindex",
 	"segment internal/storage/cleaner",
 	"internal/storage/resync internal/storage/atomicfile",
-	"internal/format/request internal/text/narration internal/text/errtext internal/fault",
+	"internal/format/request internal/text/narration internal/fault",
 	"wire producer internal/format/kafkafmt internal/format/layout internal/storage/logtest",
 	"batch vfs/vfstest internal/text/jsonenc internal/text/literal",
 	"vfs internal/text/option internal/text/repairhint",

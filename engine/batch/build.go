@@ -134,5 +134,6 @@ func appendNullable(dst, b []byte) []byte {
 }
 
 func tooLarge(what string, size int64) error {
-	return ErrTooLarge.At(kerr.NoPos, what, bytesText(size), "at most "+itoa(math.MaxInt32))
+	return ErrTooLarge.WithMsg("the batch is too large").
+		At(kerr.NoPos, what, bytesText(size), "at most "+itoa(math.MaxInt32))
 }

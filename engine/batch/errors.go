@@ -9,12 +9,12 @@ import (
 // What can be wrong with stored bytes. Torn is not corrupt: a torn batch is the beginning of
 // a good one and nothing more, which is what a write that was cut off leaves.
 var (
-	ErrTorn    = kerr.New(kerr.CorruptMessage, "the bytes end inside a batch")
+	ErrTorn    = kerr.New(kerr.CorruptMessage, "incomplete batch")
 	ErrCorrupt = kerr.New(kerr.CorruptMessage, "not a record batch")
-	ErrCRC     = kerr.New(kerr.CorruptMessage, "the CRC differs")
+	ErrCRC     = kerr.New(kerr.CorruptMessage, "CRC mismatch")
 	// ErrOldMagic is a message of magic 0 or 1, from before Kafka 0.11. It may be whole
 	// and good: it is named here and not decoded.
-	ErrOldMagic = kerr.New(kerr.InvalidRecord, "a message of an old format")
+	ErrOldMagic = kerr.New(kerr.InvalidRecord, "old message format")
 )
 
 // What a produced batch is refused for, beside ErrCorrupt, ErrCRC and ErrOldMagic. The order
@@ -24,10 +24,10 @@ var (
 	ErrCutShort        = kerr.New(kerr.InvalidRecord, "truncated record batch")
 	ErrManyBatches     = kerr.New(kerr.InvalidRecord, "more than one record batch")
 	ErrBaseOffset      = kerr.New(kerr.InvalidRecord, "a produced batch must have base offset 0")
-	ErrTooLarge        = kerr.New(kerr.MessageTooLarge, "the batch is too large")
+	ErrTooLarge        = kerr.New(kerr.MessageTooLarge, "the batch is larger than max.message.bytes")
 	ErrCompressed      = kerr.New(kerr.UnsupportedCompressionType, "unsupported compression type")
 	ErrInvalidRecord   = kerr.New(kerr.InvalidRecord, "invalid record batch")
-	ErrSegmentTooSmall = kerr.New(kerr.RecordListTooLarge, "the batch fits in no segment")
+	ErrSegmentTooSmall = kerr.New(kerr.RecordListTooLarge, "the batch is larger than segment.bytes")
 )
 
 func itoa[T ~int8 | ~int16 | ~int32 | ~int64 | ~int](v T) string {

@@ -1,5 +1,7 @@
 package batch
 
+import "kaenlog/engine/kerr"
+
 // StoredSize tells from the bytes at a place in a segment file how large the batch there is,
 // before the batch itself is read. head must hold the first HeaderSize bytes from that place,
 // or all that there are when there are fewer; remaining is how many bytes the file has from
@@ -116,7 +118,7 @@ func checkCRC(b Batch) error {
 }
 
 func badCRC(found, sum uint32) error {
-	return ErrCRC.At(posCRC, "crc", Hex32(found), Hex32(sum)+", that of the bytes")
+	return ErrCRC.At(posCRC, kerr.CRCField, Hex32(found), Hex32(sum))
 }
 
 // checkCodec gives nil where the records lie open.

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/vfs"
 )
@@ -153,7 +152,7 @@ func faultOf(e *kerr.Error, label string, pos, size int64) *Fault {
 }
 
 // reason describes damage in the file named label, for a report.
-func reason(e *kerr.Error, label string) string { return errtext.Plain(labelled(e, label)) }
+func reason(e *kerr.Error, label string) string { return labelled(e, label).Error() }
 
 // labelled gives the same error in the file that a person knows; kerr moves a position that
 // is none to the one given.

@@ -3,7 +3,6 @@ package kafkaapi
 import (
 	"cmp"
 
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 )
 
@@ -43,5 +42,5 @@ func (b *Broker) adminResult(topic string, err error) (code int16, message *stri
 	if err == nil {
 		return 0, nil
 	}
-	return b.report(printable(topic), err), new(errtext.Plain(explainLimit(err)))
+	return b.report(printable(topic), err), new(explainLimit(err).Error())
 }

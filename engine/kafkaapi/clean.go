@@ -5,7 +5,6 @@ import (
 
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/storage/oserr"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 )
@@ -35,7 +34,6 @@ func (b *Broker) reportCleaned(c broker.Cleaned) {
 	case errors.Is(err, partition.ErrStopped), errors.Is(err, segment.ErrWrite), oserr.Transient(err):
 		b.report(c.Name, err)
 	default:
-		b.warn("%s cannot be cleaned: %s; check the disk, and the log with klog verify", c.Name,
-			errtext.Plain(err))
+		b.warn("%s cannot be cleaned: %s; check the disk, and the log with klog verify", c.Name, err)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/server/group"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 )
 
@@ -29,7 +28,7 @@ func (b *Broker) consumerGroupHeartbeat(c call,
 	if err != nil {
 		b.narrateRefusedHeartbeat(c, req, err)
 		return c.frame(&kmsg.ConsumerGroupHeartbeatResponse{ErrorCode: b.groupCode(req.Group, err),
-			ErrorMessage: new(fmt.Sprintf("%.500s", errtext.Plain(err)))}, 0), nil
+			ErrorMessage: new(fmt.Sprintf("%.500s", err))}, 0), nil
 	}
 	response := &kmsg.ConsumerGroupHeartbeatResponse{MemberID: &result.MemberID,
 		MemberEpoch: result.Epoch, HeartbeatIntervalMillis: result.IntervalMs}

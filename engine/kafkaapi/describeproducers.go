@@ -8,7 +8,6 @@ import (
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/partition"
 )
 
@@ -43,7 +42,7 @@ func (b *Broker) producersOf(topic string, index int32,
 	}
 	p := b.core.Partition(partitionOf(t, index))
 	if r.Partition = index; err != nil {
-		r.ErrorCode, r.ErrorMessage = int16(wireCode(err)), new(errtext.Plain(err))
+		r.ErrorCode, r.ErrorMessage = int16(wireCode(err)), new(err.Error())
 		return r
 	} else if p == nil {
 		r.ErrorCode = int16(wireCode(partition.ErrUnknownPartition))

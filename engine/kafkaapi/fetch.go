@@ -8,7 +8,6 @@ import (
 
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/storage/oserr"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )
@@ -139,7 +138,7 @@ func (b *Broker) reportRead(err error) {
 		if oserr.Transient(err) {
 			b.report("reading the log", err)
 		} else if !broker.IsDamage(err) {
-			b.warn("reading the log: %s; check it with klog verify", errtext.Plain(err))
+			b.warn("reading the log: %s; check it with klog verify", err)
 		}
 	}
 }

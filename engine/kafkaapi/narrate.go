@@ -10,7 +10,6 @@ import (
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
@@ -58,7 +57,7 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16)
 				" · ไม่ใช่ retry: record ชุดนี้ไม่ตรงกับของเดิม จึงได้ ack แต่ข้อมูลหาย")
 		}
 	default:
-		outcome = fault.CodeName(wireCode(e.Err)) + ": " + errtext.Plain(e.Err)
+		outcome = fault.CodeName(wireCode(e.Err)) + ": " + e.Err.Error()
 	}
 	if dropAck := c.faults.Has(fault.DropResponse); dropAck && acks == partition.AcksNone {
 		outcome += words.Say(" · no ack to drop, but the connection is closed",

@@ -9,7 +9,6 @@ import (
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/group"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/kerr"
 )
@@ -189,7 +188,7 @@ func (b *Broker) narrateRefusal(c call, who group.Identity, what string, err err
 	c.answer.noteNarrated()
 	b.narrate(printable(who.Group), "{0} {1} → {2}: {3}", "{0} {1} → {2}: {3}",
 		b.sender(c, who.Group, who.MemberID), what, fault.CodeName(wireCode(err)),
-		oneLine(errtext.Plain(err)))
+		oneLine(err.Error()))
 }
 
 // sender names the member that has sent a request, or else its client.

@@ -13,7 +13,6 @@ import (
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 )
 
@@ -106,7 +105,7 @@ func textField(v reflect.Value, name string) string {
 
 // narrateRefusedFetch prints a partition's error. A Fetch response does not pass narrateRefusals.
 func (b *Broker) narrateRefusedFetch(c call, topic string, e *broker.FetchEntry, code kerr.Code) {
-	why := errtext.Plain(e.Err)
+	why := e.Err.Error()
 	if p := b.core.Partition(e.Partition); p != nil && code == kerr.OffsetOutOfRange {
 		why = b.words().Say("the log starts at offset {0} and ends at {1}; auto.offset.reset decides",
 			"log เริ่มที่ offset {0} และจบที่ {1} จะอ่านต่อจากไหนขึ้นกับ auto.offset.reset",

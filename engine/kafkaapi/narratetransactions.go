@@ -11,7 +11,6 @@ import (
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/txn"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 )
 
@@ -87,7 +86,7 @@ func (b *Broker) narrateTxnRefusal(c call, id string, p txn.Producer, err error)
 		what += fmt.Sprint(", epoch ", p.Epoch)
 	}
 	b.narrate(printable(id), "{0} sends {1} → {2}: {3}", "{0} ส่ง {1} → {2}: {3}", c.client(), what,
-		fault.CodeName(wireCode(err)), errtext.Plain(err))
+		fault.CodeName(wireCode(err)), err.Error())
 }
 
 func (b *Broker) narratePendingOffsets(id string, commit *group.Commit) {
@@ -105,7 +104,7 @@ func (b *Broker) narrateMarker(c call, subject string, m txn.Marker, offset int6
 	c.answer.noteNarrated()
 	outcome := b.words().Say("APPEND at offset {0}", "APPEND ที่ offset {0}", offset)
 	if err != nil {
-		outcome = fault.CodeName(wireCode(err)) + ": " + errtext.Plain(err)
+		outcome = fault.CodeName(wireCode(err)) + ": " + err.Error()
 	}
 	en, th := "{0} sends an abort marker", "{0} ส่ง abort marker"
 	if m.Commit {

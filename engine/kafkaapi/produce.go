@@ -12,7 +12,6 @@ import (
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )
@@ -159,7 +158,7 @@ func (b *Broker) produceResult(c call, topic string, e request.Entry,
 	}
 	b.report(meta.PartitionName(topic, e.Index), e.Err)
 	r.ErrorCode = c.errorCode(e.Err)
-	r.BaseOffset, r.ErrorMessage = -1, new(errtext.Plain(e.Err))
+	r.BaseOffset, r.ErrorMessage = -1, new(e.Err.Error())
 	if refused, ok := errors.AsType[*batch.RecordsError](e.Err); ok {
 		// The Java producer shows this in place of the partition's message.
 		reason := "a record in a compacted topic needs a key"

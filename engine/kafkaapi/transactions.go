@@ -7,7 +7,6 @@ import (
 
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/txn"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 )
 
@@ -45,7 +44,7 @@ func (c call) forVersion(err error) error {
 	if !older || isInjected(err) {
 		return err
 	}
-	return kerr.New(code, errtext.Plain(err))
+	return kerr.New(code, err.Error())
 }
 
 // txnCode returns the error code for a request that would change a transaction. It narrates a

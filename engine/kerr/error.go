@@ -9,6 +9,9 @@ import (
 // NoPos in Error.Pos says that the error has no place in a file or a buffer.
 const NoPos int64 = -1
 
+// CRCField in Error.Field says that Found is a stored checksum, and Allowed the computed one.
+const CRCField = "crc"
+
 // Error is the engine's one error type: what a Kafka client is told (Code), what a person
 // is told (Msg) and, as data, where it happened and what was found there.
 //
@@ -93,21 +96,28 @@ func (e *Error) Error() string {
 	b.WriteString(e.Msg)
 	if e.Field != "" {
 		b.WriteString(": ")
-		b.WriteString(e.Field)
-		if e.Found != "" {
-			b.WriteString(" is ")
-			b.WriteString(e.Found)
-		}
-		if e.Allowed != "" {
-			b.WriteString(", allowed is ")
-			b.WriteString(e.Allowed)
-		}
+		b.WriteString(e.fieldText())
 	}
 	if e.cause != nil {
 		b.WriteString(": ")
 		b.WriteString(e.cause.Error())
 	}
 	return b.String()
+}
+
+// fieldText says what the field held, and what was expected.
+func (e *Error) fieldText() string {
+	if e.Field == CRCField {
+		return "stored " + e.Found + ", computed " + e.Allowed
+	}
+	text := e.Field
+	if e.Found != "" {
+		text += " is " + e.Found
+	}
+	if e.Allowed != "" {
+		text += ", expected " + e.Allowed
+	}
+	return text
 }
 
 // Unwrap gives the cause, so that errors.Is sees through to a file system's own errors.

@@ -68,10 +68,18 @@ func TestCodesHaveKafkasNumbersAndNames(t *testing.T) {
 	}
 }
 
+func TestACRCIsStoredOrComputed(t *testing.T) {
+	err := kerr.New(kerr.CorruptMessage, "CRC mismatch").At(17, kerr.CRCField, "0x1", "0x2")
+	const want = "at byte 17: CRC mismatch: stored 0x1, computed 0x2"
+	if err.Error() != want {
+		t.Errorf("got  %s\nwant %s", err, want)
+	}
+}
+
 func TestErrorTellsPlaceFieldFoundAllowedAndCause(t *testing.T) {
 	kind, other := kerr.New(kerr.CorruptMessage, "broken"), kerr.New(kerr.CorruptMessage, "broken")
 	err := kind.At(8, "length", "3", "at least 49").In("a.log", 1000).WithCause(io.EOF)
-	const want = "a.log: at byte 1008: broken: length is 3, allowed is at least 49: EOF"
+	const want = "a.log: at byte 1008: broken: length is 3, expected at least 49: EOF"
 	if err.Error() != want {
 		t.Errorf("got  %s\nwant %s", err, want)
 	}

@@ -68,9 +68,9 @@ func refusals() []refusal {
 		{name: "more than one batch", row: 1, part: "length",
 			edit: func(b []byte) []byte { return append(b, b...) }, code: 87, says: "more than one"},
 		{name: "magic 0", row: 1, part: "magic", edit: setByte(atMagic, 0), code: 87,
-			says: "old format"},
+			says: "old message format"},
 		{name: "magic 1", row: 1, part: "magic", edit: setByte(atMagic, 1), code: 87,
-			says: "old format"},
+			says: "old message format"},
 
 		{name: "magic 3", row: 2, part: "magic", edit: setByte(atMagic, 3), code: 2, says: "magic"},
 		{name: "magic 127", row: 2, part: "magic", edit: setByte(atMagic, 127), code: 2,
@@ -135,9 +135,9 @@ func refusals() []refusal {
 			code: 18, says: "segment.bytes"},
 
 		{name: "a gap in the sequence", row: 10, part: "sequence",
-			edit: set32(atBaseSequence, 5), code: 45, says: "baseSequence is 5, allowed is 2"},
+			edit: set32(atBaseSequence, 5), code: 45, says: "baseSequence is 5, expected 2"},
 		{name: "half of a batch again", row: 10, part: "sequence",
-			edit: set32(atBaseSequence, 1), code: 45, says: "baseSequence is 1, allowed is 2"},
+			edit: set32(atBaseSequence, 1), code: 45, says: "baseSequence is 1, expected 2"},
 	}
 }
 

@@ -57,10 +57,10 @@ func TestVerifyAndAReaderNameTheSameDamage_CI(t *testing.T) {
 
 var (
 	number   = regexp.MustCompile(`0x[0-9a-f]+|-?\d+`)
-	expected = regexp.MustCompile(`, (allowed is|expected|computed) .*`)
+	expected = regexp.MustCompile(`, (expected|computed) .*`)
 )
 
-// numbers returns an error's file, position and values. Package inspect words the rest differently.
+// numbers returns an error's file, position and values.
 func numbers(reason string) string { return strings.Join(number.FindAllString(reason, -1), " ") }
 
 // named is what an error names, without what would be allowed there.

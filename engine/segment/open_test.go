@@ -235,7 +235,7 @@ func TestOpeningAndRecoveryAreTraced(t *testing.T) {
 		t.Fatal(err)
 	}
 	reason := fmt.Sprint("at byte 162: ", segment.ErrOffsetOrder.Msg,
-		": baseOffset is 2, allowed is at least 6")
+		": baseOffset is 2, expected at least 6")
 	wantEvents(t, rec.Since(from), []trace.Event{
 		trace.BatchChecked{File: name, Pos: 0, OK: true},
 		trace.BatchChecked{File: name, Pos: 81, OK: true},

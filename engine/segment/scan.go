@@ -165,7 +165,7 @@ func (s *Scanner) oldMessage(head []byte, remaining int64) (wrong *kerr.Error, e
 	if err != nil || sum == found {
 		return nil, err
 	}
-	return batch.ErrCRC.At(s.pos+posOldCRC, "crc", batch.Hex32(found), batch.Hex32(sum)), nil
+	return batch.ErrCRC.At(s.pos+posOldCRC, kerr.CRCField, batch.Hex32(found), batch.Hex32(sum)), nil
 }
 
 // sum goes on with a sum over the bytes of the file from one position to another.

@@ -18,7 +18,7 @@ func lengthFlag(name string, byDefault, size int64) demo.Flag {
 // not, appends a batch, and reads everything back, as JSON on one line:
 //
 //	{"truncate":false,"codeName":"KAFKA_STORAGE_ERROR","refusal":"…: torn tail, cut it before …",
-//	 "blind":true,"obstacle":"too-short","reason":"…: the bytes end inside a batch: …",
+//	 "blind":true,"obstacle":"too-short","reason":"…: incomplete batch: …",
 //	 "found":false,"at":700,"logEnd":5,"torn":198,"code":56,"fileSize":837,"stop":502,
 //	 "appended":{"pos":700,"size":137,"base":5,"last":5},
 //	 "read":[{"pos":0,"size":213,"base":0,"last":1},{"pos":213,"size":289,"base":2,"last":4}]}

@@ -90,7 +90,7 @@ func TestChapterSizesAreTheRuns(t *testing.T) {
 	mustSay(t, "damage", fmt.Sprintf("%d, %d, ", two, three))
 	mustSay(t, "damage", strconv.FormatInt(one, 10))
 
-	// "length is 283, allowed is at most 135"
+	// "length is 283, expected at most 135"
 	m := regexp.MustCompile(`length is (\d+), .* (\d+)$`).FindStringSubmatch(reason)
 	if m == nil {
 		t.Fatalf("recovery stopped for %q", reason)

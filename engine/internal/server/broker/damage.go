@@ -4,7 +4,6 @@ import (
 	"errors"
 	"path"
 
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/internal/text/repairhint"
 	"kaenlog/engine/segment"
 )
@@ -42,7 +41,7 @@ type damageError struct{ cause error }
 
 func (e damageError) Unwrap() error { return e.cause }
 func (e damageError) Error() string {
-	return errtext.Plain(e.cause) + "; " + repairOf(damagedFile(e.cause))
+	return e.cause.Error() + "; " + repairOf(damagedFile(e.cause))
 }
 
 // checkRead acts on the outcome of a read in a data root, and returns it.
@@ -51,8 +50,7 @@ func (p *Partition) checkRead(err error) error {
 		return err
 	}
 	file := damagedFile(err)
-	p.broker.warn("reading the log: %s; klog verify lists all damage; %s", errtext.Plain(err),
-		repairOf(file))
+	p.broker.warn("reading the log: %s; klog verify lists all damage; %s", err, repairOf(file))
 	if active, _ := p.Log.ActiveFile(); active == file {
 		p.damaged.Store(&file)
 		_ = p.rollPastDamage() // every append and Clean tries again

@@ -8,7 +8,6 @@ import (
 
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/txn"
-	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
@@ -165,7 +164,7 @@ func (r *runner) report(err error) error {
 		if errors.Is(err, partition.ErrStopped) || errors.Is(err, segment.ErrWrite) {
 			until += " and the broker is restarted"
 		}
-		r.broker.warn("%s: %s; %s until %s", r.log[0].Topic.Name, errtext.Plain(err), r.stuck, until)
+		r.broker.warn("%s: %s; %s until %s", r.log[0].Topic.Name, err, r.stuck, until)
 	}
 	return ErrNotCoordinator.WithCause(err)
 }
