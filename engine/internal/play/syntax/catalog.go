@@ -4,32 +4,14 @@ import "strings"
 
 // This file answers other packages' questions about the command table.
 
-// samplesAfter holds the samples that the step JSON lists after those of another command. It only
-// preserves the released order: a new sample goes in its command's row.
-var samplesAfter = map[string][]string{
-	"thaw": {"restart coordinator"},
-	"kill": {
-		"restart {broker} --blank",
-		"isolate {broker} --controller",
-		"crash controller",
-		"restart controller",
-	},
-}
-
 // Samples returns the sample lines of all commands, with their placeholders {broker} and
-// {consumer}. The commands that only Kafka mode has come last.
+// {consumer}.
 func Samples() []string {
-	var first, last []string
+	var all []string
 	for i := range specs {
-		s := &specs[i]
-		list := &first
-		if s.mode == kafkaMode {
-			list = &last
-		}
-		*list = append(*list, s.samples...)
-		*list = append(*list, samplesAfter[s.name]...)
+		all = append(all, specs[i].samples...)
 	}
-	return append(first, last...)
+	return all
 }
 
 // TakesPartition reports whether a sample line's command has the option --partition.

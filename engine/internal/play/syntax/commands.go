@@ -302,7 +302,7 @@ var specs = []spec{
 		options: []param{keepOption},
 		summary: message{"cut the power; --keep lets that many unsynced bytes survive",
 			"ดึงปลั๊ก ใช้ --keep กำหนดจำนวน byte ที่ยังไม่ sync แต่รอดมาได้"},
-		samples: []string{"crash {broker}"},
+		samples: []string{"crash {broker}", "crash controller"},
 	},
 	{
 		name: "tear",
@@ -324,7 +324,8 @@ var specs = []spec{
 		options: []param{{name: "--no-truncate", mode: stepMode}, {name: "--blank", mode: kafkaMode}},
 		summary: message{"start the broker and recover the log; a running one stops cleanly first",
 			"เปิด broker แล้วกู้ log ถ้ายังทำงานอยู่จะปิดตามปกติก่อน"},
-		samples: []string{"restart {broker}"},
+		samples: []string{"restart {broker}", "restart {broker} --blank", "restart coordinator",
+			"restart controller"},
 	},
 	{
 		name: "replicate", mode: stepMode, args: optionalBroker,
@@ -337,7 +338,7 @@ var specs = []spec{
 		name: "isolate", args: optionalBroker,
 		options: []param{{name: "--controller", mode: kafkaMode}},
 		summary: message{"cut a broker off from the others", "ตัดการติดต่อของ broker กับตัวอื่น"},
-		samples: []string{"isolate {broker}"},
+		samples: []string{"isolate {broker}", "isolate {broker} --controller"},
 	},
 	{
 		name: "heal", args: optionalBroker,
