@@ -73,8 +73,7 @@ var errCancelled = errors.New("the input has changed")
 
 func (p *page) answer(text []byte, request map[string]string) (object, error) {
 	options := maps.Clone(request)
-	// A released caller may ask for "remedies", which every answer now has.
-	for _, name := range []string{"workers", "round", "results", "remedies"} {
+	for _, name := range []string{"workers", "round", "results"} {
 		delete(options, name)
 	}
 	if p.searcher == nil {

@@ -180,7 +180,7 @@ func TestThePageSearchesNothingThatItCannotRead(t *testing.T) {
 	for text, want := range map[string]string{"SECRET": "Config values", "acks=SECRET": "acks",
 		strings.Repeat("\n", 1<<20+1): "1 MiB"} {
 		for range 2 {
-			a := ask(text, "remedies=lost")
+			a := ask(text)
 			if a.Progress != nil || a.Bounds != "" || len(a.Link) > 0 ||
 				!strings.Contains(a.Error+a.Advice, want) {
 				t.Errorf("%.20q gives %+v", text, a)
