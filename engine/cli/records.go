@@ -173,48 +173,40 @@ func (r *report) partitionIndexes(indexes []int32) {
 func (r *report) bytes(key string, b []byte) { r.labelledBytes(key, "  "+key+" ", b) }
 
 // labelledBytes adds null, quoted text or hex. In JSON, hex goes under the key with "Hex" added.
-// Text that needs escapes has both keys there, because released versions gave it only in hex.
 func (r *report) labelledBytes(key, label string, b []byte) {
-	isText, printable := classify(b)
-	if !r.json {
+	isBinary := !isText(b)
+	switch {
+	case !r.json:
 		r.say(label)
-	} else if isText {
+	case isBinary:
+		r.key(key + "Hex")
+	default:
 		r.key(key)
 	}
 	switch {
 	case b == nil:
 		r.say("null")
-	case isText:
+	case !isBinary:
 		r.text(b)
-	case !r.json:
+	case r.json:
+		r.say(`"`)
+		r.hex(b)
+		r.say(`"`)
+	default:
 		r.say("0x")
 		r.hex(b)
 	}
-	if r.json && !printable {
-		r.key(key + "Hex")
-		r.say(`"`)
-		r.hex(b)
-		r.say(`"`)
-	}
 }
 
-// classify reports whether b is UTF-8 whose only control characters are tabs and line endings,
-// and whether all of it is printable.
-func classify(b []byte) (isText, printable bool) {
-	printable = true
-	for len(b) > 0 {
-		if ' ' <= b[0] && b[0] <= '~' {
-			b = b[1:]
-			continue
+// isText reports whether b is UTF-8 whose only ASCII control characters are tabs and line endings.
+func isText(b []byte) bool {
+	for _, c := range b {
+		isControl := c < ' ' || c == 0x7f
+		if isControl && c != '\t' && c != '\n' && c != '\r' {
+			return false
 		}
-		c, size := utf8.DecodeRune(b)
-		if size == 1 && c != '\t' && c != '\n' && c != '\r' {
-			return false, false
-		}
-		printable = printable && c != utf8.RuneError && strconv.IsPrint(c)
-		b = b[size:]
 	}
-	return true, printable
+	return utf8.Valid(b)
 }
 
 // text adds valid UTF-8 as a JSON string, in either format.

@@ -93,7 +93,7 @@ func TestKeysAndValuesAreTextOrHexOrNull(t *testing.T) {
 	}
 	r = Run([]string{"dump", "x.log", "--records", "--format", "json"}, Env{Place: InTree(fsys)})
 	for _, want := range []string{`"key":"ข้าวซอย \"\\","value":""`,
-		`"keyHex":"00ff","value":"a\nb","valueHex":"610a62"`, `"key":null,"value":"0x00ff"`} {
+		`"keyHex":"00ff","value":"a\nb"}`, `"key":null,"value":"0x00ff"`} {
 		if !strings.Contains(string(r.Stdout), want) || !json.Valid(r.Stdout) {
 			t.Errorf("%s is not in\n%s", want, r.Stdout)
 		}

@@ -357,10 +357,7 @@ export interface OldItem {
   magic: Integer;
 }
 
-/**
- * A record. A binary key or value is in `keyHex` or `valueHex`; text that needs escaping is in both
- * the plain and the hex field.
- */
+/** A record. A binary key or value is in `keyHex` or `valueHex` instead of `key` or `value`. */
 export interface RecordItem {
   type: "record";
   offset: Integer;
