@@ -11,6 +11,7 @@
 package sim
 
 import (
+	"cmp"
 	"errors"
 
 	"kaenlog/engine/crashfs"
@@ -34,7 +35,7 @@ const (
 type Config struct {
 	NowMs    int64
 	Settings meta.Settings // the zero value is one broker with one partition
-	TopicID  [16]byte      // of Topic
+	TopicID  [16]byte      // of Topic; if zero, it gets an id like any other topic
 
 	// If positive, the cluster is Exhausted once Work or Operations exceeds its limit.
 	MaxWork, MaxOperations int64
@@ -127,7 +128,7 @@ func New(cfg Config, mode Mode) *Cluster {
 	if err != nil {
 		panic("sim: more partitions than Settings.MaxPartitions") // callers check their settings
 	}
-	t.ID = cfg.TopicID
+	t.ID = cmp.Or(cfg.TopicID, t.ID)
 	c.metadata.Add(t)
 	c.addReplicas(t.Partitions())
 	c.createOffsetsLog()

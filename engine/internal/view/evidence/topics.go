@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/internal/view/model"
 )
@@ -67,9 +66,6 @@ func ChangesTopics(what any) bool {
 }
 
 func newTopic(t event.TopicCreated, replicationFactor int) Topic {
-	if t.ID == [16]byte{} { // the first topic has no id in its released frames
-		t.ID = meta.TopicID(t.Name, 0)
-	}
 	return Topic{
 		Name:              t.Name,
 		ID:                base64.RawURLEncoding.EncodeToString(t.ID[:]),
