@@ -21,15 +21,6 @@ const (
 // CPU time that Cloudflare allows by default: see site/docs/limits.md.
 const EdgeOperations = 2_000_000
 
-// Cache lifetimes in seconds.
-//
-// Deprecated: the handler does not use them. Its URLs name no build, so caches must revalidate
-// every response by its ETag.
-const (
-	RunMaxAge  = 365 * 24 * 60 * 60
-	ListMaxAge = 60 * 60
-)
-
 // Handler answers requests. Concurrency: any number at once.
 type Handler struct {
 	// MaxOperations, if positive, limits the simulator's operations for one request. Set it before
