@@ -60,7 +60,7 @@ func pressButton(t *testing.T, script, name string, fields request) playgroundAn
 	return askPlayground[playgroundAnswer](t, script, r)
 }
 
-func TestButtonsAppendTheirReleasedLines(t *testing.T) {
+func TestButtonsAppendTheirLines(t *testing.T) {
 	const (
 		three    = "config replicas=3\nsend a\n"
 		behind   = three + "isolate C\nwait 31s\nheal C\n"

@@ -6,7 +6,7 @@
 //	expect verdict=DUPLICATE base-offset=0 log-end=2
 //
 // The same script always gives the same bytes. site/docs/scenario-reference.md describes the
-// language. This package is the released API, and internal/play/run does the work.
+// language. This package is the public API, and internal/play/run does the work.
 package scenario
 
 import (

@@ -17,7 +17,7 @@ const (
 	sourceFolder = "klog-source/"
 )
 
-// sourcePackages match klog and the released Go packages.
+// sourcePackages match klog and the public Go packages.
 var sourcePackages = []string{klogProgram, "./scripts/kafkatest", "./engine/...", "./wasm/api",
 	"./wasm/bridge", "./wasm/httpapi"}
 

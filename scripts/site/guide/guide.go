@@ -19,7 +19,7 @@ const Dir = "site/content/guides"
 // Guide is a list of steps and the scripts that they play. Its JSON form goes into the page.
 type Guide struct {
 	source.Pos `json:"-"`
-	ID         string `json:"-"` // of its element, if it was released under another than the default
+	ID         string `json:"-"` // of its element, if readers have saved work under another id
 	Scenario   string `json:"-"` // whose golden output the first track prints; "" for none
 	Preset     string `json:"-"` // whose place the guide takes; "" for none
 	Controls   string `json:"-"`

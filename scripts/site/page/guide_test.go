@@ -53,7 +53,7 @@ func TestAGuideInASectionFallsBackOnItsTranscript(t *testing.T) {
 	wants(t, page, `data-layout="pinned"`, "> resend", "</klog-playground>")
 }
 
-func TestAGuideCanKeepItsReleasedID(t *testing.T) {
+func TestAGuideCanKeepTheIDOfItsSavedWork(t *testing.T) {
 	guide := strings.Replace(testGuide, `"preset"`, `"id": "guide-old", "preset"`, 1)
 	page, err := renderGuide(t, guide, testSteps)
 	if err != nil {

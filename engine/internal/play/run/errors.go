@@ -6,7 +6,7 @@ import (
 	"kaenlog/engine/internal/view/transcript"
 )
 
-// The codes of an Error, as package scenario has released them.
+// The codes of an Error, which package scenario exports.
 const (
 	CodeSyntax     = "syntax"
 	CodeLimit      = "limit"

@@ -1,5 +1,5 @@
 // Package run plays a scenario: its commands (commands.go), its expectations (query.go), and a
-// lesson's goal and rules. Package scenario is its released API.
+// lesson's goal and rules. Package scenario is its public API.
 //
 // A Session chooses its mode once (mode.go). The files whose names begin with step or kafka turn
 // that mode's commands into calls of package step or kafka. The session applies each event of the

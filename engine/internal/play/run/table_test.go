@@ -70,7 +70,7 @@ func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 				texts := m.Elts[len(m.Elts)-2:] // a note on Kafka begins with its id
 				english := placeholders(texts[0])
 				thai := placeholders(texts[1])
-				// In these released sentences, Thai repeats a name where English has a pronoun.
+				// In some of these sentences, Thai repeats a name where English has a pronoun.
 				if filepath.ToSlash(name) == "../../view/report/shared.go" {
 					english = slices.Compact(english)
 					thai = slices.Compact(thai)

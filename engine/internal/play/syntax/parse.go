@@ -214,9 +214,9 @@ func optionName(w word, options []param, canBeValue bool) (string, bool) {
 	return "-" + name, first != '-' && len(name) > 3 && option.Near(name, known) != nil
 }
 
-// A record or a name such as —top or —delay is valid in released scripts. So exactOptions follow a
-// long dash only if spelled in full, and twoDashOptions only where no value could stand. Every new
-// option belongs in the second list.
+// A saved script may have a record or a name such as —top or —delay, and must still run. So
+// exactOptions follow a long dash only if spelled in full, and twoDashOptions only where no value
+// could stand. Every new option belongs in the second list.
 var (
 	exactOptions = []string{"--topic", "--partition", "--json", "--group", "--instance",
 		"--auto-commit"}

@@ -26,7 +26,7 @@ func settingParams() (all, ofTopic []param) {
 // settingParam has the setting's own name, whichever name k was found by.
 func settingParam(k meta.Key) param {
 	p := param{name: k.Setting, kind: kindSetting, setting: &k}
-	switch released, ok := meta.Find(meta.Scenario, k.Name); {
+	switch inStepMode, ok := meta.Find(meta.Scenario, k.Name); {
 	case k.Setting == "mode":
 		k.Default = "step"
 	case !ok:
@@ -34,7 +34,7 @@ func settingParam(k meta.Key) param {
 	case strings.HasPrefix(k.Setting, "transaction."):
 		p.mode = stepMode
 	default:
-		k.Default = released.Default
+		k.Default = inStepMode.Default
 	}
 	return p
 }

@@ -56,8 +56,9 @@ type FetchEntry struct {
 //
 // Source: ReplicaManager.readFromLog, 4.1.0.
 //
-// Differs from Kafka: a read continues across segments, and never ends inside a batch. Released
-// transcripts show that. Prepare follows Kafka.
+// Differs from Kafka: a read continues across segments, and never ends inside a batch. So one
+// fetch can show a lesson's whole log, and saved scripts expect those records. Prepare follows
+// Kafka.
 func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 	start := len(buf)
 	for i := range f.Entries {

@@ -62,7 +62,7 @@ type Read struct {
 	Offset int64
 }
 
-// Work is one processing of a record. Two released answers say whether it is repeated. They differ
+// Work is one processing of a record. "Repeated" has two meanings, which differ
 // where a retry has written the record twice, and the group processes each copy once.
 type Work struct {
 	Read

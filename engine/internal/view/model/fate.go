@@ -9,9 +9,9 @@ import (
 	"kaenlog/engine/internal/server/replica"
 )
 
-// Two released answers say what has become of a record. Record.Fate says why it cannot be read now,
-// and is the story's. Partition.Survivors says whether it is still safe, and is expect's: there, a
-// record survives in the ISR while its leader is down, and cleaning loses nothing.
+// The story and expect ask different questions about a record. Record.Fate tells the story why it
+// cannot be read now. Partition.Survivors tells expect whether it is still safe: there, a record
+// survives in the ISR while its leader is down, and cleaning loses nothing.
 
 // Holding is what a copy is worth to a reader if its broker leads.
 type Holding int

@@ -6,7 +6,7 @@ import (
 	"kaenlog/engine/internal/view/model"
 )
 
-// The story of step mode uses these sentences too. Transcripts print them, so they cannot change.
+// The story of step mode uses these sentences too. Authors quote them from transcripts.
 // In each, {0} is the actor, {1} the partitions and {2} the records. Other arguments begin at {3}.
 var (
 	BrokerStops = narration.Message{

@@ -59,8 +59,8 @@ func (n *segmentNarrator) sayRoll(e *entry, l *log, why string) {
 	}
 }
 
-// whyFull returns the limit that has kept the incoming batch out of the old segment. The released
-// trace event has no reason, so this follows segment.Log.shouldRoll.
+// whyFull returns the limit that has kept the incoming batch out of the old segment. It follows
+// segment.Log.shouldRoll, which decides only whether to roll.
 func (n *segmentNarrator) whyFull(l *log, old event.Segment) (label, why string) {
 	size := l.NextSize()
 	limits := l.Partition.Topic.Settings

@@ -64,7 +64,7 @@ func TestAProgramMeansWhatItDoesInPython(t *testing.T) {
 	}
 }
 
-// Python refuses this. Programs for 1.1.0 do it, and it cannot mean anything else.
+// Python refuses this. Saved programs may do it, and it cannot mean anything else.
 func TestAViewCanBeAddedToAList(t *testing.T) {
 	const source = "d = {1: 2}\nprint(d.values() + [3], [0] + d.keys(), d.keys() + d.items())"
 	got, _, err := run(source, narration.Language{})
