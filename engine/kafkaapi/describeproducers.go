@@ -6,9 +6,9 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/partition"
 )
 
 // describeProducers reports the producers that each partition knows, and their open transactions.
@@ -45,7 +45,7 @@ func (b *Broker) producersOf(topic string, index int32,
 		r.ErrorCode, r.ErrorMessage = int16(wireCode(err)), new(err.Error())
 		return r
 	} else if p == nil {
-		r.ErrorCode = int16(wireCode(partition.ErrUnknownPartition))
+		r.ErrorCode = int16(wireCode(request.ErrUnknownPartition))
 		return r
 	}
 	for _, s := range p.Log.Producers() {

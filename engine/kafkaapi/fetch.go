@@ -6,10 +6,10 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/kerr"
-	"kaenlog/engine/partition"
 )
 
 // The first versions of Fetch with a feature.
@@ -92,7 +92,7 @@ func (b *Broker) fetchEntries(c call, req *kmsg.FetchRequest) (all fetchEntries,
 			case fault != nil || unknown != nil:
 				e.Err = cmp.Or(fault, unknown)
 			case !found.Has(p.Partition):
-				e.Err = partition.ErrUnknownPartition
+				e.Err = request.ErrUnknownPartition
 			default:
 				*all.at(key, p.Partition) = e
 				continue

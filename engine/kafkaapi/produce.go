@@ -69,7 +69,7 @@ func (b *Broker) batchesOf(c call, req *kmsg.ProduceRequest) partitionSet[reques
 			e := entries.at(key, part.Partition)
 			e.Partition, e.Err = partitionOf(found, part.Partition), cmp.Or(e.Err, topicErr)
 			if e.Err == nil && !found.Has(part.Partition) {
-				e.Err = partition.ErrUnknownPartition
+				e.Err = request.ErrUnknownPartition
 			}
 			records, err := checkRecordSet(req, part.Records)
 			if err == broker.ErrNoTransactionalID || err == errNotABatch {

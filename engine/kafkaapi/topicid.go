@@ -6,10 +6,10 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
-	"kaenlog/engine/partition"
 )
 
 // usesTopicIDs reports whether this is a Produce or Fetch request that has ids in place of names.
@@ -41,11 +41,11 @@ func (b *Broker) findTopic(c call, key string) (*meta.Topic, error) {
 		if t := b.core.Metadata().TopicByID(id); t != nil {
 			return t, nil
 		}
-		return nil, partition.ErrUnknownTopic
+		return nil, request.ErrUnknownTopic
 	} else if t := b.core.Metadata().Topic(name); t != nil {
 		return t, nil
 	}
-	return nil, partition.ErrUnknownPartition
+	return nil, request.ErrUnknownPartition
 }
 
 // topicLabel returns what a log line calls the topic of a topicKey: its name, or an unknown id.

@@ -283,7 +283,8 @@ func TestWhatIsWrittenAfterATruncationIsDirty(t *testing.T) {
 
 func TestRequireKeysRefusesAKeylessRecord(t *testing.T) {
 	b, _ := openMemory(t, func(c *partition.Config) { c.RequireKeys = true })
-	if r := b.send(1, keyed(batch.NoProducer, now, "a=1 =2")); r.Code != kerr.InvalidRecord {
+	r := b.send(keyed(batch.NoProducer, now, "a=1 =2"))
+	if kerr.CodeOf(r.Err) != kerr.InvalidRecord {
 		t.Errorf("%+v", r)
 	}
 	b.put("a=1 b").wantRecords("0:a=1 1:b")

@@ -35,8 +35,4 @@
 // reached the disk. A process that opened the partition again would build on bytes that a power cut
 // can lose, so whatever was not durable is cut off before the error is returned. Package segment
 // argues why no acknowledged batch is lost, and lists what that assumes of the disk.
-//
-// # Frozen
-//
-// serve.go answers Produce requests without a broker. No program here uses it.
 package partition

@@ -32,26 +32,18 @@ func TestEveryAnswerComesAfterASyncOfItsBatch(t *testing.T) {
 	everywhere(t, func(t *testing.T, fsys *vfstest.FS, dir string) {
 		b := open(t, fsys, dir, small)
 		fsys.Forget()
-		var in, heard bytes.Buffer
-		answers := 0
-		conn := b.Attach(wireEnds{&in, writerFunc(func(p []byte) (int, error) {
-			answers++
+		for i := range int32(9) {
+			mark := b.trace.Len()
+			b.mustSend(numbered(1, 0, 2*i, 2))
 			name, _ := b.ActiveFile()
 			calls := fsys.Calls()
 			wrote := lastCall(calls, len(calls), name, "append")
 			if synced := lastCall(calls, len(calls), name, "sync"); wrote < 0 || synced < wrote {
 				t.Errorf("answer %d: the last append to %s is call %d, the last sync call %d",
-					answers, name, wrote, synced)
+					i+1, name, wrote, synced)
 			}
-			return heard.Write(p)
-		})})
-		for i := range int32(9) {
-			in.Write(frame(i, 1, numbered(1, 0, 2*i, 2)))
+			traceOrder(t, b.trace.Since(mark))
 		}
-		if err := conn.Serve(); err != nil || answers != 9 {
-			t.Fatalf("%d answers, %v", answers, err)
-		}
-		traceOrder(t, b.trace.Entries())
 		rolls := len(b.Segments()) - 1
 		if rolls != 4 {
 			t.Fatalf("%d rolls, want 4: two batches fit into a segment", rolls)
@@ -65,7 +57,7 @@ func TestEveryAnswerComesAfterASyncOfItsBatch(t *testing.T) {
 	})
 }
 
-// traceOrder holds each batch's events against written, synced, published, answered.
+// traceOrder checks that the events of one Produce call are written, synced and then published.
 func traceOrder(t *testing.T, entries []trace.Entry) {
 	t.Helper()
 	var wrote, synced, published bool
@@ -73,8 +65,6 @@ func traceOrder(t *testing.T, entries []trace.Entry) {
 	var file string
 	for _, e := range entries {
 		switch e := e.Event.(type) {
-		case trace.FrameRead:
-			wrote, synced, published = false, false, false
 		case trace.Written:
 			wrote, file, end = true, e.File, e.Pos+e.Size
 		case trace.Synced:
@@ -84,12 +74,10 @@ func traceOrder(t *testing.T, entries []trace.Entry) {
 				t.Errorf("log end %d is published before %s is synced", e.LogEnd, file)
 			}
 			published = true
-		case trace.Answered:
-			if !wrote || !synced || !published {
-				t.Errorf("request %d is answered: written %v, synced %v, published %v",
-					e.CorrelationID, wrote, synced, published)
-			}
 		}
+	}
+	if !wrote || !synced || !published {
+		t.Errorf("Produce has returned: written %v, synced %v, published %v", wrote, synced, published)
 	}
 }
 
@@ -97,15 +85,13 @@ func TestOneProduceIsThisAndNothingElse(t *testing.T) {
 	b, _ := openMemory(t, nil)
 	mark := b.trace.Len()
 	b.mustSend(numbered(1, 0, 0, 2))
-	want := []string{"frame-read", "judged", "assigned", "written", "synced", "published",
-		"answered"}
+	want := []string{"judged", "assigned", "written", "synced", "published"}
 	if got := typesOf(b.trace)[mark:]; !slices.Equal(got, want) {
 		t.Errorf("the trace is %v, want %v", got, want)
 	}
 	mark = b.trace.Len()
 	b.mustSend(numbered(1, 0, 0, 2))
-	if got := typesOf(b.trace)[mark:]; !slices.Equal(got, []string{"frame-read", "judged",
-		"answered"}) {
+	if got := typesOf(b.trace)[mark:]; !slices.Equal(got, []string{"judged"}) {
 		t.Errorf("for a duplicate the trace is %v", got)
 	}
 }

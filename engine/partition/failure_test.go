@@ -101,7 +101,7 @@ func fail(t *testing.T, fsys *vfstest.FS, dir string, f failure) {
 		t.Fatal(err)
 	}
 	for _, again := range []string{f.resend, f.resend} {
-		if got := words(b.send(1, numbered(9, 0, 4, 2))); got != again {
+		if got := words(b.send(numbered(9, 0, 4, 2))); got != again {
 			t.Errorf("after recovery the failed batch is answered %s, want %s", got, again)
 		}
 	}
@@ -127,7 +127,7 @@ func stopped(t *testing.T, b *broker, fsys *vfstest.FS, f failure) {
 	fsys.Forget()
 	for _, records := range [][]byte{plain(1), numbered(9, 0, 4, 2), numbered(9, 0, 0, 2)} {
 		for range 2 {
-			if got := words(b.send(1, records)); got != "error 56" {
+			if got := words(b.send(records)); got != "error 56" {
 				t.Errorf("a later batch is answered %s", got)
 			}
 		}
@@ -146,8 +146,8 @@ func stopped(t *testing.T, b *broker, fsys *vfstest.FS, f failure) {
 	if got := b.layout(); got != "0:0..1 2:2..3" {
 		t.Errorf("to read is %s", got)
 	}
-	if heard, err := b.serve(frame(1, 0, plain(1))); err == nil || len(heard) != 0 {
-		t.Errorf("with acks 0: %d answers, %v; want a closed connection", len(heard), err)
+	if got := words(b.Produce(plain(1), partition.AcksNone)); got != "error 56" {
+		t.Errorf("with acks 0 a later batch is answered %s", got)
 	}
 }
 

@@ -3,191 +3,46 @@ package partition_test
 import (
 	"bytes"
 	"encoding/binary"
-	"errors"
 	"fmt"
-	"io"
-	"reflect"
 	"slices"
-	"strings"
 	"testing"
 
-	"github.com/twmb/franz-go/pkg/kmsg"
-
+	"kaenlog/engine/batch"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
-	"kaenlog/engine/wire"
 )
 
 // The bits of a fuzzed partition's configuration.
 const (
-	gateSaysYes  = 1 << iota // acks -1 is answered like acks 1
-	batchesLarge             // max.message.bytes is above segment.bytes
-	madeRight                // the batches' lengths and CRCs are made right
-	shapeBits
+	batchesLarge  = 1 << iota // max.message.bytes is above segment.bytes
+	madeRight                 // FuzzProduce corrects the batches' lengths and CRCs
+	sequencesWrap             // FuzzStory starts with a producer near its last sequence
 )
 
-// session is one fuzzed partition, the book that it is held to, and one connection.
+// session is one fuzzed partition, and the model that it is compared with.
 type session struct {
 	*broker
-	book   *book
-	conn   *partition.Conn
-	client *client
-	cuts   []byte
+	book *book
 }
 
-// client is a connection's other end. Its bytes arrive in pieces of the sizes that cuts tell,
-// and it looks at the log end whenever the server asks for the first byte of a frame: by then
-// the frame before has been dealt with.
-type client struct {
-	in     []byte
-	at     int
-	begins int // the next frame to look at
-	frames []int
-	cuts   []byte
-	turn   int
-	logEnd func() int64
-	ends   []int64
-	heard  bytes.Buffer
-}
-
-func (c *client) Write(b []byte) (int, error) { return c.heard.Write(b) }
-
-func (c *client) Read(p []byte) (int, error) {
-	if c.begins < len(c.frames) && c.at == c.frames[c.begins] {
-		c.ends = append(c.ends, c.logEnd())
-		c.begins++
-	}
-	if c.at == len(c.in) {
-		return 0, io.EOF
-	}
-	n := min(len(p), len(c.in)-c.at)
-	if len(c.cuts) > 0 {
-		n = min(n, 1+int(c.cuts[c.turn%len(c.cuts)]))
-		c.turn++
-	}
-	copy(p, c.in[c.at:c.at+n])
-	c.at += n
-	return n, nil
-}
-
-func newSession(t *testing.T, shape uint8, cuts []byte) *session {
+func newSession(t *testing.T, shape uint8) *session {
 	const segmentBytes = 700
 	maxMessage := int64(500)
 	if shape&batchesLarge != 0 {
 		maxMessage = 1500
 	}
-	s := &session{book: newBook(maxMessage, segmentBytes, shape&gateSaysYes != 0), cuts: cuts}
-	s.broker, _ = openMemory(t, func(c *partition.Config) {
+	b, _ := openMemory(t, func(c *partition.Config) {
 		c.SegmentBytes, c.MaxMessageBytes = segmentBytes, maxMessage
-		if s.book.gate {
-			c.Gate = &gate{says: true}
-		}
 	})
-	s.connect()
-	return s
+	return &session{broker: b, book: newBook(maxMessage, segmentBytes)}
 }
 
-func (s *session) connect() {
-	s.client = &client{cuts: s.cuts, logEnd: func() int64 { return s.LogEnd() }}
-	s.conn = s.Attach(s.client)
-}
-
-// framesOf gives where frames begin in a stream, by their lengths alone: each that is whole,
-// and the place behind the last of those.
-func framesOf(stream []byte, at int) []int {
-	all := []int{at}
-	for len(stream)-at >= 4 {
-		size := int64(int32(binary.BigEndian.Uint32(stream[at:])))
-		if size < 0 || size > int64(len(stream)-at-4) {
-			break
-		}
-		at += 4 + int(size)
-		all = append(all, at)
-	}
-	return all
-}
-
-// send puts bytes on the connection, and holds what comes of them to the book; false when the
-// connection has ended.
-func (s *session) send(stream []byte) bool {
-	t, c := s.t, s.client
-	from := len(c.in)
-	c.in = append(c.in, stream...)
-	c.frames, c.begins, c.ends = framesOf(c.in, from), 0, nil
-	c.heard.Reset()
-	err := s.conn.Serve()
-
-	var answers []*wire.ProduceResponse
-	ends := []int64{s.book.end}
-	pos, good := from, true
-	for _, next := range c.frames[1:] {
-		var answer *wire.ProduceResponse
-		if answer, good = s.book.frame(c.in[pos+4 : next]); answer != nil {
-			answers = append(answers, answer)
-		}
-		if !good {
-			break
-		}
-		pos = next
-		ends = append(ends, s.book.end)
-	}
-	if good && pos == len(c.in) {
-		if err != nil {
-			t.Fatalf("the stream ends between two frames, and so does the connection: %v", err)
-		}
-	} else {
-		s.wantEnd(err, pos)
-	}
-	if !slices.Equal(c.ends, ends) {
-		t.Fatalf("log ends before each frame: %d, want %d", c.ends, ends)
-	}
-	s.wantAnswers(c.heard.Bytes(), answers)
-	return err == nil
-}
-
-// wantEnd wants the error that ends a connection, with the frame's place in it.
-func (s *session) wantEnd(err error, pos int) {
-	var e *kerr.Error
-	if !errors.As(err, &e) || !strings.Contains(err.Error(), fmt.Sprintf("frame at byte %d of", pos)) {
-		s.t.Fatalf("the frame at byte %d can't be served; the connection ends with %v", pos, err)
-	}
-}
-
-// wantAnswers holds what was heard to the answers that the book gives, by our own decoder and
-// by kmsg's.
-func (s *session) wantAnswers(heard []byte, want []*wire.ProduceResponse) {
-	t := s.t
-	for i, w := range want {
-		if len(heard) < 4 || int64(binary.BigEndian.Uint32(heard)) > int64(len(heard)-4) {
-			t.Fatalf("answer %d of %d is no whole frame: %x", i, len(want), heard)
-		}
-		payload := heard[4 : 4+binary.BigEndian.Uint32(heard)]
-		heard = heard[4+len(payload):]
-		got, err := wire.DecodeProduceResponse(payload)
-		if err != nil {
-			t.Fatalf("answer %d: %v", i, err)
-		}
-		for _, topic := range got.Topics {
-			for j := range topic.Partitions {
-				p := &topic.Partitions[j]
-				if (p.ErrorMessage == nil) != (p.Code == kerr.None) {
-					t.Fatalf("answer %d: code %d %s, message %q", i, p.Code, p.Code, text(p.ErrorMessage))
-				}
-				p.ErrorMessage = nil
-			}
-		}
-		if !reflect.DeepEqual(got, w) {
-			t.Fatalf("answer %d is\n%+v, want\n%+v", i, got, w)
-		}
-		k := kmsg.NewPtrProduceResponse()
-		k.SetVersion(13)
-		if err := k.ReadFrom(payload[5:]); err != nil || payload[4] != 0 ||
-			!bytes.Equal(k.AppendTo(nil), payload[5:]) {
-			t.Fatalf("answer %d: kmsg says %v, reads %+v out of %x", i, err, k, payload)
-		}
-	}
-	if len(heard) > 0 {
-		t.Fatalf("%d bytes were answered to nothing: %x", len(heard), heard)
+// compare checks the result of a batch, and the log end after it, against the model.
+func (s *session) compare(r partition.Result, records []byte, acks int16) {
+	code, base := s.book.produce(records, acks)
+	if kerr.CodeOf(r.Err) != code || r.Base != base || s.LogEnd() != s.book.end {
+		s.t.Fatalf("got %+v and log end %d; want code %d, base offset %d and log end %d, for\n%x",
+			r, s.LogEnd(), code, base, s.book.end, records)
 	}
 }
 
@@ -225,68 +80,103 @@ func (s *session) holds(when string) {
 	}
 }
 
-// restart closes the partition and opens it again, with a new connection.
+// restart closes the partition and opens it again.
 func (s *session) restart() {
 	cfg := s.cfg
 	s.broker = s.again(func(c *partition.Config) {
-		c.SegmentBytes, c.MaxMessageBytes, c.Gate = cfg.SegmentBytes, cfg.MaxMessageBytes, cfg.Gate
+		c.SegmentBytes, c.MaxMessageBytes = cfg.SegmentBytes, cfg.MaxMessageBytes
 	})
 	s.book.restart()
-	s.connect()
 }
 
-// correct makes the batches of the frames in a stream pass length and CRC, so that bytes that
-// were changed at random come to what is behind those checks.
-func correct(stream []byte) {
-	all := framesOf(stream, 0)
-	for i, next := range all[1:] {
-		_, req, err := wire.DecodeProduce(stream[all[i]+4 : next])
-		if err != nil {
-			continue
-		}
-		for _, t := range req.Topics {
-			for _, p := range t.Partitions {
-				if len(p.Records) >= 61 {
-					put32(p.Records, atLength, int32(len(p.Records)-12))
-					fixCRC(p.Records)
-				}
-			}
-		}
+// joinBatches makes an input of FuzzProduce, in which each batch follows its 16-bit size.
+func joinBatches(batches ...[]byte) []byte {
+	var input []byte
+	for _, b := range batches {
+		input = binary.BigEndian.AppendUint16(input, uint16(len(b)))
+		input = append(input, b...)
 	}
+	return input
 }
 
-// Invariants, whatever bytes come from a client, in pieces of whatever sizes; what each frame
-// must come to is told by book, a partition made of lists:
+// splitBatches is the reverse of joinBatches. The last batch may be shorter than its size says.
+func splitBatches(input []byte) [][]byte {
+	var batches [][]byte
+	for len(input) >= 2 {
+		end := min(2+int(binary.BigEndian.Uint16(input)), len(input))
+		batches = append(batches, bytes.Clone(input[2:end]))
+		input = input[end:]
+	}
+	return batches
+}
+
+// Invariants, whatever bytes a client sends as its batches. The expected results come from book, a
+// model of the partition:
 //
 //  1. Nothing panics.
-//  2. Frames are answered in their order: each request with acks other than 0 by one frame,
-//     which kmsg reads and writes again as the same bytes, with its correlation id, its topics
-//     and partitions, and the very code and base offset that the book gives.
-//  3. The log end moves by the batches that were accepted and by nothing else, and has moved
-//     before the next frame is read.
-//  4. The connection ends at the first frame that can't be read or answered, with an error that
-//     names its place in the stream, and nothing is answered behind that. A stream that ends
-//     between two frames ends without an error.
-//  5. Reading the whole log gives the accepted batches in their order, byte for byte apart from
+//  2. Each batch gets the model's error code and base offset.
+//  3. The log end moves by the batches that were accepted and by nothing else.
+//  4. Reading the whole log gives the accepted batches in their order, byte for byte apart from
 //     what is the broker's, at offsets without a hole; the segments are those of Kafka's rules.
-//  6. The producers' windows are those of the accepted batches.
-//  7. Closed and opened again, 5 holds, and 6 of the batches of the last segment.
-func FuzzConn(f *testing.F) {
-	for _, s := range connSeeds(f) {
-		f.Add(s.stream, s.cuts, s.shape)
-	}
-	f.Fuzz(func(t *testing.T, stream, cuts []byte, shape uint8) {
-		if len(stream) > 1<<14 {
-			return // a dozen frames do
+//  5. The producers' windows are those of the accepted batches.
+//  6. Closed and opened again, 4 holds, and 5 of the batches of the last segment.
+func FuzzProduce(f *testing.F) {
+	addProduceSeeds(f)
+	f.Fuzz(func(t *testing.T, input []byte, shape uint8) {
+		if len(input) > 1<<14 {
+			return // a dozen batches do
 		}
-		stream = bytes.Clone(stream)
-		if shape&madeRight != 0 {
-			correct(stream)
+		s := newSession(t, shape)
+		for _, records := range splitBatches(input) {
+			if shape&madeRight != 0 && len(records) >= batch.HeaderSize {
+				// Bytes that were changed at random then reach the checks after these two.
+				put32(records, atLength, int32(len(records)-batch.LengthPrefix))
+				fixCRC(records)
+			}
+			s.compare(s.send(records), records, partition.AcksLeader)
 		}
-		s := newSession(t, shape, cuts)
-		s.send(stream)
-		s.holds("behind the stream")
+		s.holds("after the last batch")
 		s.restart()
 		s.holds("opened again")
 	})
+}
+
+func addProduceSeeds(f *testing.F) {
+	add := func(shape uint8, batches ...[]byte) { f.Add(joinBatches(batches...), shape) }
+	sized := func(valueBytes int) []byte {
+		return build(batch.NoProducer, 1, string(make([]byte, valueBytes)))
+	}
+	stamped := func(maxTimestamp int64) []byte {
+		b := plain(1)
+		put64(b, 35, maxTimestamp)
+		return b
+	}
+	seventh := numbered(1000, 0, 7, 1) // of a producer never seen
+	changed := func(at int, bits byte) []byte {
+		b := bytes.Clone(seventh)
+		b[at] ^= bits
+		return b
+	}
+	half := sized(280) // two fill a segment exactly
+	if len(half) != 350 {
+		f.Fatalf("half a segment is %d bytes", len(half))
+	}
+	var six [][]byte
+	for i := range int32(6) {
+		six = append(six, numbered(1000, 0, i, 1))
+	}
+
+	add(0)
+	add(0, seventh)
+	add(0, plain(2), nil, seventh[:60], plain(1))
+	add(0, append(six, six[1], six[0], seventh, numbered(1000, 1, 0, 2), numbered(1000, 1, 0, 2))...)
+	add(0, sized(500))
+	add(batchesLarge, sized(800))
+	add(0, half, half, half)
+	add(madeRight, stamped(now-8*day), plain(1)) // so old that the next batch rolls
+	add(madeRight, stamped(-7), plain(1))        // no timestamp, which makes no segment old
+	add(madeRight, changed(atCount+3, 3), seventh)
+	add(madeRight, changed(atAttributes+1, 1), seventh)    // compressed
+	add(madeRight, changed(atAttributes+1, 0x20), seventh) // control
+	add(madeRight, changed(atProducerID, 0x80), seventh)   // no producer id
 }

@@ -5,14 +5,12 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/kerr"
-	"kaenlog/engine/wire"
 )
 
-// book is a partition once more, as lists that only grow: slow, and easy to believe. What a
-// frame and a batch must be it asks packages wire and batch, whose own fuzz targets hold them.
+// book is a partition once more, as lists that only grow: slow, and easy to believe. It leaves
+// the validation of a batch to package batch, which has a fuzz target of its own.
 type book struct {
 	maxMessage, segmentBytes int64
-	gate                     bool
 
 	log     []entry
 	end     int64
@@ -39,59 +37,12 @@ func (w *writer) expected() int32 {
 	return int32((int64(newest.BaseSequence()) + int64(newest.LastOffsetDelta()) + 1) % (1 << 31))
 }
 
-func newBook(maxMessage, segmentBytes int64, gate bool) *book {
-	return &book{maxMessage: maxMessage, segmentBytes: segmentBytes, gate: gate,
+func newBook(maxMessage, segmentBytes int64) *book {
+	return &book{maxMessage: maxMessage, segmentBytes: segmentBytes,
 		bases: []int64{0}, writers: map[int64]*writer{}}
 }
 
-// frame gives the answer to one frame's payload, nil for none; false where the connection ends.
-func (l *book) frame(payload []byte) (*wire.ProduceResponse, bool) {
-	header, req, err := wire.DecodeProduce(payload)
-	if err != nil {
-		return nil, false
-	}
-	type place struct {
-		topic [16]byte
-		index int32
-	}
-	named := map[place]int{}
-	for _, t := range req.Topics {
-		for _, p := range t.Partitions {
-			named[place{t.ID, p.Index}]++
-		}
-	}
-	resp := &wire.ProduceResponse{CorrelationID: header.CorrelationID, Topics: []wire.TopicResponse{}}
-	refused := false
-	for _, t := range req.Topics {
-		tr := wire.TopicResponse{ID: t.ID, Partitions: []wire.PartitionResponse{}}
-		for _, p := range t.Partitions {
-			pr := wire.PartitionResponse{Index: p.Index, BaseOffset: -1, LogAppendTimeMs: -1,
-				LogStartOffset: -1}
-			switch {
-			case t.ID != topic:
-				pr.Code = kerr.UnknownTopicID
-			case p.Index != 0:
-				pr.Code = kerr.UnknownTopicOrPartition
-			case named[place{t.ID, p.Index}] > 1:
-				pr.Code = kerr.InvalidRecord
-			default:
-				pr.Code, pr.BaseOffset = l.produce(p.Records, req.Acks)
-			}
-			if pr.Code == kerr.None {
-				pr.LogStartOffset = 0
-			} else {
-				pr.BaseOffset, refused = -1, true
-			}
-			tr.Partitions = append(tr.Partitions, pr)
-		}
-		resp.Topics = append(resp.Topics, tr)
-	}
-	if req.Acks == 0 {
-		return nil, !refused
-	}
-	return resp, true
-}
-
+// produce returns the code and the base offset that a batch must get.
 func (l *book) produce(records []byte, acks int16) (kerr.Code, int64) {
 	b, err := batch.ParseProduced(records)
 	if err != nil {
@@ -100,7 +51,8 @@ func (l *book) produce(records []byte, acks int16) (kerr.Code, int64) {
 	if acks < -1 || acks > 1 {
 		return kerr.InvalidRequiredAcks, -1
 	}
-	if err := batch.ValidateProduced(b, l.maxMessage, l.segmentBytes); err != nil {
+	rules := batch.Rules{MaxMessageBytes: l.maxMessage, SegmentBytes: l.segmentBytes}
+	if _, _, err := rules.Validate(b); err != nil {
 		return kerr.CodeOf(err), -1
 	}
 	base := l.end
@@ -112,9 +64,6 @@ func (l *book) produce(records []byte, acks int16) (kerr.Code, int64) {
 		return kerr.OutOfOrderSequenceNumber, -1
 	} else {
 		l.store(b)
-	}
-	if acks == -1 && !l.gate {
-		return kerr.NotEnoughReplicasAfterAppend, -1
 	}
 	return kerr.None, base
 }

@@ -7,7 +7,6 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
-	"kaenlog/engine/wire"
 )
 
 // story reads what happens to a partition from bytes: a turn is one byte that says what, and
@@ -15,8 +14,6 @@ import (
 type story struct {
 	*session
 	script []byte
-	stream []byte // frames that wait to be sent together
-	count  int32
 }
 
 func (s *story) byte() byte {
@@ -33,25 +30,19 @@ func (s *story) pick(n int) int { return int(s.byte()) % n }
 
 func (s *story) acks() int16 { return []int16{1, 0, -1, 1, 0, 1, -1, 2}[s.pick(8)] }
 
-// put adds a frame, which is sent at once or together with the next.
-func (s *story) put(together bool, r *wire.ProduceRequest) {
-	s.count++
-	s.stream = append(s.stream, asked(s.count, r)...)
-	if !together {
-		s.flush()
-	}
-}
-
-func (s *story) flush() {
-	if !s.send(s.stream) {
-		s.connect()
-	}
-	s.stream = nil
-}
-
+// produce sends a batch. If together is set, the batch is only appended, and shares a later sync.
 func (s *story) produce(together bool, acks int16, records []byte) {
-	s.put(together, &wire.ProduceRequest{Acks: acks, Topics: []wire.ProduceTopic{{ID: topic,
-		Partitions: []wire.ProducePartition{{Records: records}}}}})
+	if together {
+		s.compare(s.Append(records, acks), records, acks)
+	} else {
+		s.compare(s.Produce(records, acks), records, acks)
+	}
+}
+
+// flush syncs and publishes all that was appended.
+func (s *story) flush() {
+	s.must(s.Flush(s.LogEnd()))
+	s.AdvanceHighWatermark(s.FlushedEnd())
 }
 
 // next makes the batch that is due from a producer, moved by some sequences.
@@ -103,37 +94,23 @@ func (s *story) turn() {
 			fixCRC(b)
 		}
 		s.produce(together, s.acks(), b)
-	case 8: // a request for several places
-		s.put(together, s.several())
-	case 9: // bytes that are no request, in a frame or not
-		n := s.pick(16)
-		for range min(n, len(s.script)) {
-			s.stream = append(s.stream, s.byte())
+	case 8: // several batches without a producer id
+		acks := s.acks()
+		for range s.pick(4) {
+			s.produce(together, acks, plain(1+s.pick(2)))
 		}
-		s.flush()
+	case 9: // bytes that are no batch
+		var records []byte
+		for range s.pick(16) {
+			records = append(records, s.byte())
+		}
+		s.produce(together, partition.AcksLeader, records)
 	case 10:
 		s.flush()
-		s.connect()
 	case 11:
 		s.flush()
 		s.restart()
 	}
-}
-
-func (s *story) several() *wire.ProduceRequest {
-	r := &wire.ProduceRequest{Acks: s.acks()}
-	for range s.pick(3) {
-		t := wire.ProduceTopic{ID: topic}
-		if s.pick(4) == 0 {
-			t.ID[0]++
-		}
-		for range s.pick(4) {
-			t.Partitions = append(t.Partitions, wire.ProducePartition{
-				Index: int32(s.pick(3) / 2), Records: plain(1 + s.pick(2))})
-		}
-		r.Topics = append(r.Topics, t)
-	}
-	return r
 }
 
 // nearTheEnd is a stored batch after which producer 2 has four sequences left before 0.
@@ -162,23 +139,22 @@ func (s *story) begin() {
 	s.book.store(stored)
 	cfg := s.cfg
 	s.broker = open(s.t, s.fs, s.dir, func(c *partition.Config) { *c = cfg })
-	s.connect()
 }
 
-// Invariants: those of FuzzConn, over many connections and restarts, in requests that are mostly
-// good: three producers with ids and one without, whose batches come in order, twice, too early,
-// too late, from old and new epochs and near the end of the sequences, too large or damaged.
+// Invariants: those of FuzzProduce, over many restarts and with any acks, for batches that are
+// mostly good. Three producers with ids and one without send them in order, twice, too early, too
+// late, from old and new epochs and near the end of the sequences, too large or damaged.
 func FuzzStory(f *testing.F) {
 	for _, script := range storySeeds {
-		f.Add(script, []byte{}, uint8(0))
-		f.Add(script, []byte{1, 0, 40}, uint8(gateSaysYes|shapeBits))
+		f.Add(script, uint8(0))
+		f.Add(script, uint8(sequencesWrap))
 	}
-	f.Fuzz(func(t *testing.T, script, cuts []byte, shape uint8) {
+	f.Fuzz(func(t *testing.T, script []byte, shape uint8) {
 		if len(script) > 400 {
 			return // a hundred turns
 		}
-		s := &story{session: newSession(t, shape, cuts), script: script}
-		if shape&shapeBits != 0 {
+		s := &story{session: newSession(t, shape), script: script}
+		if shape&sequencesWrap != 0 {
 			s.begin()
 		}
 		for len(s.script) > 0 {
@@ -212,7 +188,7 @@ var storySeeds = [][]byte{
 	{0, 2, 7, 0, 11, 0, 2, 2, 0, 0, 0, 2, 7, 0, 0, 2, 7, 0, 0, 2, 7, 0, 11, 0, 2, 2, 3, 0},
 	{6, 0, 80, 0, 6, 0, 100, 0, 6, 0, 150, 0, 6, 0, 255, 0},
 	{7, 1, 0, 0, 1, 0, 7, 1, 60, 1, 1, 0, 7, 1, 30, 2, 0, 1},
-	{8, 0, 0, 2, 1, 3, 0, 0, 2, 1, 0, 0, 1, 3, 2, 1, 10, 0, 8, 0, 2, 1, 0, 1, 1, 0},
+	{0x80, 0, 0, 3, 0, 1, 0, 10, 0, 8, 0, 2, 2, 1, 0},
 	{0, 1, 0, 0, 9, 0, 8, 0, 0, 0, 4, 1, 2, 3, 4, 0, 1, 0, 0},
 	{0, 3, 2, 0, 0, 3, 3, 0, 11, 0, 2, 3, 0, 0, 0, 3, 0, 0, 2, 3, 1, 0},
 }

@@ -1,12 +1,10 @@
 package partition_test
 
 import (
-	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"hash/crc32"
-	"io"
 	"path"
 	"reflect"
 	"slices"
@@ -19,12 +17,9 @@ import (
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/engine/wire"
 )
 
 const now = 1700000000000
-
-var topic = [16]byte{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16}
 
 // The header's fields, counted by hand from Kafka's table and not taken from package batch.
 const (
@@ -76,7 +71,7 @@ type broker struct {
 func open(t testing.TB, fsys vfs.FS, dir string, edit func(*partition.Config)) *broker {
 	t.Helper()
 	b := &broker{t: t, fs: fsys, dir: dir, trace: &trace.Recorder{}}
-	b.cfg = partition.Config{TopicID: topic, NowMs: func() int64 { return now },
+	b.cfg = partition.Config{NowMs: func() int64 { return now },
 		NoSnapshots: true, NoFencing: true}
 	b.cfg.Trace, b.cfg.Label = b.trace, dir
 	if edit != nil {
@@ -139,93 +134,31 @@ func fixCRC(b []byte) []byte {
 func put32(b []byte, at int, v int32) { binary.BigEndian.PutUint32(b[at:], uint32(v)) }
 func put64(b []byte, at int, v int64) { binary.BigEndian.PutUint64(b[at:], uint64(v)) }
 
-// frame makes a Produce request for partition 0 of the topic.
-func frame(correlation int32, acks int16, records []byte) []byte {
-	client := "kaen"
-	payload := wire.AppendRequestHeader(nil, wire.RequestHeader{APIKey: wire.APIProduce,
-		APIVersion: wire.ProduceVersion, CorrelationID: correlation, ClientID: &client}, 2)
-	payload = wire.AppendProduceRequest(payload, &wire.ProduceRequest{Acks: acks,
-		TimeoutMs: 30000, Topics: []wire.ProduceTopic{{ID: topic,
-			Partitions: []wire.ProducePartition{{Records: records}}}}})
-	return wire.AppendFrame(nil, payload)
-}
-
-// wireEnds is a connection whose client said all of in at once and keeps what it hears.
-type wireEnds struct {
-	io.Reader
-	io.Writer
-}
-
-// serve puts the frames on one connection and gives the answers, and how it ended.
-func (b *broker) serve(frames ...[]byte) ([]*wire.ProduceResponse, error) {
-	b.t.Helper()
-	var heard bytes.Buffer
-	err := b.Serve(wireEnds{bytes.NewReader(slices.Concat(frames...)), &heard})
-	return responses(b.t, heard.Bytes()), err
-}
-
-func responses(t testing.TB, heard []byte) []*wire.ProduceResponse {
-	t.Helper()
-	var all []*wire.ProduceResponse
-	for r := bytes.NewReader(heard); r.Len() > 0; {
-		payload, err := wire.ReadFrame(r)
-		if err != nil {
-			t.Fatalf("the answer is no frame: %v", err)
-		}
-		resp, err := wire.DecodeProduceResponse(payload)
-		if err != nil {
-			t.Fatalf("the answer is no response: %v", err)
-		}
-		all = append(all, resp)
-	}
-	return all
-}
-
-// send produces one batch through a frame of its own and gives the partition's answer.
-func (b *broker) send(acks int16, records []byte) wire.PartitionResponse {
-	b.t.Helper()
-	all, err := b.serve(frame(7, acks, records))
-	if err != nil {
-		b.t.Fatalf("the connection ended: %v", err)
-	}
-	if len(all) != 1 || all[0].CorrelationID != 7 || len(all[0].Topics) != 1 ||
-		all[0].Topics[0].ID != topic || len(all[0].Topics[0].Partitions) != 1 {
-		b.t.Fatalf("%d answers, want one to request 7 for one partition: %+v", len(all), all)
-	}
-	return all[0].Topics[0].Partitions[0]
+// send produces one batch with acks=1.
+func (b *broker) send(records []byte) partition.Result {
+	return b.Produce(records, partition.AcksLeader)
 }
 
 // mustSend sends a batch that has to be taken, and gives its base offset.
 func (b *broker) mustSend(records []byte) int64 {
 	b.t.Helper()
-	r := b.send(1, records)
-	if r.Code != kerr.None {
-		b.t.Fatalf("the batch is refused: %d %s: %s", r.Code, r.Code, text(r.ErrorMessage))
+	r := b.send(records)
+	if r.Err != nil {
+		b.t.Fatalf("the batch is refused: %s: %v", kerr.CodeOf(r.Err), r.Err)
 	}
-	return r.BaseOffset
+	return r.Base
 }
 
-// words gives an answer as the tables write it: "offset 4" or "error 45".
-func words(r wire.PartitionResponse) string {
-	if r.Code == kerr.None {
-		// Kafka's answer to a duplicate carries the original's time; here it is -1 always.
-		if r.LogAppendTimeMs != -1 || r.LogStartOffset < 0 || r.ErrorMessage != nil {
-			return fmt.Sprintf("offset %d beside %+v", r.BaseOffset, r)
-		}
-		return fmt.Sprintf("offset %d", r.BaseOffset)
+// words gives a result as the tables write it: "offset 4" or "error 45".
+func words(r partition.Result) string {
+	if r.Err == nil {
+		return fmt.Sprintf("offset %d", r.Base)
 	}
-	if r.BaseOffset != -1 || r.LogAppendTimeMs != -1 || r.LogStartOffset != -1 {
-		return fmt.Sprintf("error %d with offsets %d, %d and time %d", r.Code, r.BaseOffset,
-			r.LogStartOffset, r.LogAppendTimeMs)
+	code := kerr.CodeOf(r.Err)
+	if r.Base != -1 || r.Last != -1 {
+		return fmt.Sprintf("error %d with offsets %d to %d", code, r.Base, r.Last)
 	}
-	return fmt.Sprintf("error %d", r.Code)
-}
-
-func text(s *string) string {
-	if s == nil {
-		return ""
-	}
-	return *s
+	return fmt.Sprintf("error %d", code)
 }
 
 // window gives what is remembered of a producer, as "epoch 0: 0..1 2..2".

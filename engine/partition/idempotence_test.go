@@ -160,7 +160,7 @@ func TestPartitionsCountSequencesEachForItself(t *testing.T) {
 	b, _ := openMemory(t, nil)
 	for range 2 {
 		for _, p := range []*broker{a, b} {
-			if got := words(p.send(1, numbered(9, 0, 0, 1))); got != "offset 0" {
+			if got := words(p.send(numbered(9, 0, 0, 1))); got != "offset 0" {
 				t.Errorf("0..0 of producer 9 is answered %s", got)
 			}
 		}

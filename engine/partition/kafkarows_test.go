@@ -28,7 +28,6 @@ type kafkaRow struct {
 // restart of the broker.
 type step struct {
 	batch       []byte
-	acks        int16 // 0: 1
 	kafka, ours string
 	cfg         func(c *partition.Config) // for a restart
 }
@@ -101,13 +100,9 @@ func tell(t *testing.T, fsys *vfstest.FS, dir string, row kafkaRow) {
 			b = b.again(cfg)
 			continue
 		}
-		acks := s.acks
-		if acks == 0 {
-			acks = 1
-		}
 		before := b.state()
 		fsys.Forget()
-		got := words(b.send(acks, s.batch))
+		got := words(b.send(s.batch))
 		if got != s.ours {
 			t.Errorf("step %d is answered %s; want %s, Kafka says %s\ninput: %s\nwhy: %s", i+1,
 				got, s.ours, s.kafka, row.input, row.why)

@@ -18,16 +18,14 @@ import (
 // DefaultMaxMessageBytes is Kafka's message.max.bytes.
 const DefaultMaxMessageBytes = 1048588
 
-// The kinds of errors of this package; those of batch, segment and wire come through.
+// The kinds of errors of this package; those of batch and segment come through.
 var (
 	ErrStopped = kerr.New(kerr.KafkaStorageError,
 		"partition stopped after a failed write or sync; reopen and recover it")
 	ErrClosed       = kerr.New(kerr.KafkaStorageError, "partition is closed")
 	ErrRequiredAcks = kerr.New(kerr.InvalidRequiredAcks, "invalid required acks")
-	ErrNotEnough    = kerr.New(kerr.NotEnoughReplicasAfterAppend,
-		"appended, but not replicated")
-	ErrOutOfOrder = kerr.New(kerr.OutOfOrderSequenceNumber, "sequence out of order")
-	ErrFenced     = kerr.New(kerr.InvalidProducerEpoch, "producer fenced by a newer epoch")
+	ErrOutOfOrder   = kerr.New(kerr.OutOfOrderSequenceNumber, "sequence out of order")
+	ErrFenced       = kerr.New(kerr.InvalidProducerEpoch, "producer fenced by a newer epoch")
 )
 
 // Config is what a partition needs to know. Only NowMs is required: Open fails without it.
@@ -41,7 +39,7 @@ var (
 //	IndexBytes          10 MiB
 //	IndexIntervalBytes  4,096 bytes
 //
-// TopicID, Index and LeaderEpoch are used as they are, so zero means partition 0 in epoch 0.
+// LeaderEpoch is used as it is, so zero means epoch 0.
 //
 // With the other fields zero, the partition recognizes duplicates, also after a restart, and
 // refuses a producer's older epochs. It refuses compressed batches, never expires a producer, and
@@ -49,16 +47,9 @@ var (
 type Config struct {
 	segment.Config
 
-	TopicID         [16]byte     // read only by Serve
-	Index           int32        // partition number; read only by Serve
 	MaxMessageBytes int64        // max.message.bytes: largest batch taken
 	LeaderEpoch     int32        // stamped on every batch
 	NowMs           func() int64 // the clock, in ms since 1970, for rolling, retention and expiry
-
-	// Gate is read only by Serve, and is NoReplicas if it is nil.
-	//
-	// Deprecated: see ReplicaGate.
-	Gate ReplicaGate
 
 	// Decompress lets the partition validate compressed batches, which it stores as they were sent.
 	// If it is nil, they are refused.

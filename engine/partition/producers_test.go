@@ -100,7 +100,7 @@ func TestAdmitRefusesNewBatchesButNotRetries(t *testing.T) {
 	})
 	b.mustSend(numbered(1, 0, 0, 1))
 	full = kerr.New(kerr.PolicyViolation, "full")
-	if got := words(b.send(1, numbered(1, 0, 1, 1))); got != "error 44" || b.LogEnd() != 1 {
+	if got := words(b.send(numbered(1, 0, 1, 1))); got != "error 44" || b.LogEnd() != 1 {
 		t.Errorf("got %s, log end %d", got, b.LogEnd())
 	}
 	b.mustSend(numbered(1, 0, 0, 1))

@@ -151,21 +151,13 @@ func TestJudgingAssigningAndWritingAreUnderTheLock(t *testing.T) {
 	}
 }
 
-func TestSyncAndGateAreOutsideTheLock(t *testing.T) {
-	b, fsys, _ := openSlow(t, func(c *partition.Config) { c.Gate = &gate{says: true} })
+func TestSyncIsOutsideTheLock(t *testing.T) {
+	b, fsys, _ := openSlow(t, nil)
 	done := b.begin(numbered(9, 0, 0, 2), -1)
 	sync := fsys.next(t, done)
 	if b.Locked() {
 		t.Error("the lock is held while the disk is waited for")
 	}
 	sync.end <- nil
-	fsys.result(t, done)
-	b.cfg.Gate.(*gate).look = func(int64) {
-		if b.Locked() {
-			t.Error("the lock is held while the gate is asked")
-		}
-	}
-	done = b.begin(numbered(9, 0, 2, 2), -1)
-	fsys.next(t, done).end <- nil
 	fsys.result(t, done)
 }

@@ -71,7 +71,7 @@ func TestWindowIsReadFromTheLastSegmentAlone(t *testing.T) {
 			first  int32
 			answer string
 		}{{4, "offset 4"}, {2, "error 45"}, {0, "error 45"}, {6, "offset 6"}} {
-			if got := words(b.send(1, numbered(9, 0, s.first, 2))); got != s.answer {
+			if got := words(b.send(numbered(9, 0, s.first, 2))); got != s.answer {
 				t.Errorf("from %d on it is answered %s, want %s", s.first, got, s.answer)
 			}
 		}
@@ -95,10 +95,10 @@ func TestWindowIsReadFromTheSegmentBeforeAnEmptyLastOne(t *testing.T) {
 			if b.LogEnd() != end+int64(empty)-1 || b.layout() != "0:0..1 2:2..3 4:4..5" {
 				t.Errorf("log end %d, to read is %s", b.LogEnd(), b.layout())
 			}
-			if got := words(b.send(1, numbered(9, 0, 4, 2))); got != "offset 4" {
+			if got := words(b.send(numbered(9, 0, 4, 2))); got != "offset 4" {
 				t.Errorf("the resend is answered %s", got)
 			}
-			if got := words(b.send(1, numbered(9, 0, 6, 1))); got !=
+			if got := words(b.send(numbered(9, 0, 6, 1))); got !=
 				fmt.Sprintf("offset %d", b.LogEnd()-1) {
 				t.Errorf("the next is answered %s", got)
 			}
@@ -121,7 +121,7 @@ func TestWindowIsReadFromTheSegmentBeforeATornFirstBatch(t *testing.T) {
 			t.Fatal(err)
 		}
 		windowIs(9, "epoch 0: 4..5")(t, b)
-		if got := words(b.send(1, numbered(9, 0, 6, 2))); got != "offset 6" {
+		if got := words(b.send(numbered(9, 0, 6, 2))); got != "offset 6" {
 			t.Errorf("the batch that was torn is answered %s when it comes again", got)
 		}
 	})
@@ -149,7 +149,7 @@ func TestProducerThatRolledAwayIsNeverSeen(t *testing.T) {
 		if v := r.Verdict; r.Err == nil || v.Expected != 0 || v.Got != 4 {
 			t.Errorf("its next is answered %+v, want out of order, 0 expected and 4 got", r)
 		}
-		if got := words(b.send(1, numbered(9, 0, 0, 2))); got != "offset 6" {
+		if got := words(b.send(numbered(9, 0, 0, 2))); got != "offset 6" {
 			t.Errorf("its resend of 0..1 is answered %s, want to be appended again", got)
 		}
 		if got := b.layout(); got != "0:0..1 2:2..3 4:0..1 6:0..1" {
@@ -219,10 +219,10 @@ func compact(t *testing.T, fsys *vfstest.FS, dir string, keep func(*batch.Record
 	if after := b.windows(); !reflect.DeepEqual(after, before) || b.LogEnd() != end {
 		t.Errorf("log end %d, was %d; the windows are\n%v, were\n%v", b.LogEnd(), end, after, before)
 	}
-	if got := words(b.send(1, numbered(9, 0, 24, 3))); got != fmt.Sprintf("offset %d", end-7) {
+	if got := words(b.send(numbered(9, 0, 24, 3))); got != fmt.Sprintf("offset %d", end-7) {
 		t.Errorf("the last batch again is answered %s, want its old offset %d", got, end-7)
 	}
-	if got := words(b.send(1, numbered(9, 0, 27, 3))); got != fmt.Sprintf("offset %d", end) {
+	if got := words(b.send(numbered(9, 0, 27, 3))); got != fmt.Sprintf("offset %d", end) {
 		t.Errorf("the next is answered %s, want %d", got, end)
 	}
 }

@@ -1,7 +1,6 @@
 package partition_test
 
 import (
-	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -177,14 +176,14 @@ func refuse(t *testing.T, fsys *vfstest.FS, dir string, want refusal, faults ...
 	before := b.state()
 	fsys.Forget()
 	mark := b.trace.Len()
-	r := b.send(acks, records)
+	r := b.Produce(records, acks)
 
-	if r.Code != want.code || !strings.Contains(text(r.ErrorMessage), want.says) {
-		t.Errorf("the answer is %d %s, %q; want %d, speaking of %q", r.Code, r.Code,
-			text(r.ErrorMessage), want.code, want.says)
+	if code := kerr.CodeOf(r.Err); code != want.code || !strings.Contains(r.Err.Error(), want.says) {
+		t.Errorf("the answer is %d %s, %v; want %d, speaking of %q", code, code, r.Err, want.code,
+			want.says)
 	}
-	if r.BaseOffset != -1 || r.LogAppendTimeMs != -1 {
-		t.Errorf("base offset %d, append time %d, want -1 and -1", r.BaseOffset, r.LogAppendTimeMs)
+	if r.Base != -1 || r.Last != -1 {
+		t.Errorf("offsets %d to %d, want -1 and -1", r.Base, r.Last)
 	}
 	if made := fsys.Calls(); len(made) != 0 {
 		t.Errorf("the file system was called: %+v", made)
@@ -274,8 +273,7 @@ func TestBatchWithoutAFaultIsTaken(t *testing.T) {
 	})
 }
 
-// With acks 0 nobody is told: the connection is to be closed.
-func TestRefusedWithAcks0EndsTheConnectionWithoutAByte(t *testing.T) {
+func TestABatchWithAcks0IsRefusedForTheSameFaults(t *testing.T) {
 	for _, row := range refusals() {
 		if row.acks != 0 || row.cfg != nil || row.edit == nil {
 			continue
@@ -284,11 +282,9 @@ func TestRefusedWithAcks0EndsTheConnectionWithoutAByte(t *testing.T) {
 		b.mustSend(numbered(1000, 0, 0, 2))
 		before := b.state()
 		fsys.Forget()
-		next := frame(8, 1, goodBatch())
-		heard, err := b.serve(frame(7, 0, fixCRC(row.edit(goodBatch()))), next)
-		if !errors.Is(err, partition.ErrUnheard) || len(heard) != 0 {
-			t.Errorf("%s: %d answers and %v, want none and a closed connection", row.name,
-				len(heard), err)
+		r := b.Produce(fixCRC(row.edit(goodBatch())), partition.AcksNone)
+		if kerr.CodeOf(r.Err) != row.code {
+			t.Errorf("%s: %v, want code %d", row.name, r.Err, row.code)
 		}
 		if c := changes(fsys); !slices.Equal(c, nil) {
 			t.Errorf("%s: calls %+v", row.name, c)

@@ -146,25 +146,6 @@ func faultRows() []kafkaRow {
 				say(numbered(9, 0, 0, 2), "offset 0"), say(numbered(9, 0, 2, 2), "offset 2"),
 				say(numbered(9, 0, 4, 2), "offset 4"),
 			}, log: "0:0..1 2:2..3 4:4..5"},
-		// dpkp/kafka-python #1580: 20 means appended, so a retry needs numbers.
-		{name: "a retry after 20 without numbers", input: "a batch with acks -1, twice",
-			steps: []step{
-				{batch: plain(1), acks: -1, kafka: "error 20", ours: "error 20"},
-				{batch: plain(1), acks: -1, kafka: "error 20", ours: "error 20"},
-			}, log: "0+1 1+1"},
-		{name: "a retry after 20 with numbers", input: "0..0 with acks -1, twice, then with 1",
-			steps: []step{
-				{batch: numbered(9, 0, 0, 1), acks: -1, kafka: "error 20", ours: "error 20"},
-				{batch: numbered(9, 0, 0, 1), acks: -1, kafka: "error 20", ours: "error 20"},
-				say(numbered(9, 0, 0, 1), "offset 0"),
-			}, log: "0:0..0"},
-		{name: "acks -1 with too few replicas in sync", input: "one replica, acks -1, then 1",
-			steps: []step{
-				{batch: plain(1), acks: -1, kafka: "error 19", ours: "error 20"},
-				differ(plain(1), "offset 0", "offset 1"),
-			}, log: "0+1 1+1",
-			why: "acks never change what is written here, so the batch is in the log before " +
-				"anybody asks for replicas; Kafka asks min.insync.replicas first"},
 		// redpanda #27671: what the CRC covered and what was stored differed in this bit.
 		{name: "the log-append-time bit behind the CRC's back", input: "bit 3 set, CRC as it was",
 			steps: []step{say(flipped, "error 2")}, log: ""},
@@ -191,10 +172,10 @@ func TestLogCutInTheMiddleKeepsTheWindowOfWhatRemains(t *testing.T) {
 		f.Close()
 		b = open(t, fsys, dir, nil)
 		windowIs(9, "epoch 0: 0..0 1..1 2..2")(t, b)
-		if got := words(b.send(1, numbered(9, 0, 4, 1))); got != "error 45" {
+		if got := words(b.send(numbered(9, 0, 4, 1))); got != "error 45" {
 			t.Errorf("4, which was cut off with 3, is answered %s", got)
 		}
-		if got := words(b.send(1, numbered(9, 0, 3, 1))); got != "offset 3" {
+		if got := words(b.send(numbered(9, 0, 3, 1))); got != "offset 3" {
 			t.Errorf("3 is answered %s", got)
 		}
 	})
@@ -220,10 +201,10 @@ func TestNothingIsAppendedBehindGarbage(t *testing.T) {
 		f.Close()
 		b = open(t, fsys, dir, nil)
 		before := b.state()
-		if got := words(b.send(1, numbered(9, 0, 2, 1))); got != "error 56" {
+		if got := words(b.send(numbered(9, 0, 2, 1))); got != "error 56" {
 			t.Errorf("with a torn tail the next batch is answered %s", got)
 		}
-		if got := words(b.send(1, numbered(9, 0, 0, 2))); got != "offset 0" {
+		if got := words(b.send(numbered(9, 0, 0, 2))); got != "offset 0" {
 			t.Errorf("with a torn tail a resend is answered %s", got)
 		}
 		b.sameState(before)
@@ -233,7 +214,7 @@ func TestNothingIsAppendedBehindGarbage(t *testing.T) {
 		if r, err := b.TruncateTail(); err != nil || r.Dropped != 40 {
 			t.Fatalf("cutting dropped %d bytes, %v", r.Dropped, err)
 		}
-		if got := words(b.send(1, numbered(9, 0, 2, 1))); got != "offset 2" {
+		if got := words(b.send(numbered(9, 0, 2, 1))); got != "offset 2" {
 			t.Errorf("after the cut the next batch is answered %s", got)
 		}
 		if got := b.again(nil).layout(); got != "0:0..1 2:2..2" {

@@ -11,11 +11,11 @@ import (
 	"kaenlog/engine/wire"
 )
 
-// Errors of a request as opposed to those of its batches. Package partition exports them.
+// Errors for the partition that a request names, as opposed to those of its batch.
 var (
-	ErrTwice   = kerr.New(kerr.InvalidRecord, "partition named twice in one request")
-	ErrUnheard = kerr.New(kerr.UnknownServerError,
-		"a request with acks=0 failed, so its connection is closed")
+	ErrUnknownTopic     = kerr.New(kerr.UnknownTopicID, "unknown topic id")
+	ErrUnknownPartition = kerr.New(kerr.UnknownTopicOrPartition, "unknown partition")
+	ErrTwice            = kerr.New(kerr.InvalidRecord, "partition named twice in one request")
 )
 
 // Partition identifies a partition of a topic.
@@ -73,7 +73,7 @@ func decode(payload []byte, pos int64, sink trace.Sink) (*Produce, error) {
 				Entry{Partition: Partition{topic.ID, p.Index}, Records: p.Records})
 		}
 	}
-	r.MarkRepeated()
+	r.markRepeated()
 	return r, nil
 }
 
@@ -89,8 +89,8 @@ func (r *Produce) DropRecords() {
 	}
 }
 
-// MarkRepeated sets Repeated on each entry.
-func (r *Produce) MarkRepeated() {
+// markRepeated sets Repeated on each entry.
+func (r *Produce) markRepeated() {
 	count := map[Partition]int{}
 	for _, e := range r.Entries {
 		count[e.Partition]++
@@ -101,30 +101,21 @@ func (r *Produce) MarkRepeated() {
 }
 
 // Response returns the response frame for the entries' outcomes, or nil for acks=0.
-//
-// Errors: ErrUnheard if acks is 0 and an entry failed; close the connection.
-func (r *Produce) Response() ([]byte, error) {
+func (r *Produce) Response() []byte {
 	response := &wire.ProduceResponse{CorrelationID: r.CorrelationID}
 	entries := r.Entries
-	var failed error
 	for _, topic := range r.topics {
 		tr := wire.TopicResponse{ID: topic.ID}
 		for _, e := range entries[:len(topic.Partitions)] {
 			tr.Partitions = append(tr.Partitions, r.answer(e))
-			if failed == nil {
-				failed = e.Err
-			}
 		}
 		entries = entries[len(topic.Partitions):]
 		response.Topics = append(response.Topics, tr)
 	}
-	switch {
-	case r.Acks != 0:
-		return wire.AppendFrame(nil, wire.AppendProduceResponse(nil, response)), nil
-	case failed != nil:
-		return nil, ErrUnheard.WithCause(failed)
+	if r.Acks == 0 {
+		return nil
 	}
-	return nil, nil
+	return wire.AppendFrame(nil, wire.AppendProduceResponse(nil, response))
 }
 
 func (r *Produce) answer(e Entry) wire.PartitionResponse {

@@ -13,7 +13,6 @@ type Reader struct {
 	in   io.Reader
 	sink trace.Sink
 	pos  int64 // bytes read
-	last int64 // where the last frame began
 }
 
 // NewReader returns a Reader at the start of a connection. sink may be nil.
@@ -24,24 +23,20 @@ func NewReader(in io.Reader, sink trace.Sink) *Reader { return &Reader{in: in, s
 // Errors: io.EOF between two frames, after which Next may be called again. After any other error
 // the start of the next frame is unknown; close the connection.
 func (r *Reader) Next() (*Produce, error) {
-	r.last = r.pos
+	start := r.pos
 	payload, err := wire.ReadFrame(r.in)
 	if err == io.EOF {
 		return nil, err
 	}
 	if err != nil {
 		return nil, fmt.Errorf("reading the frame at byte %d of the connection: %w",
-			r.last, Refuse(r.sink, err))
+			start, Refuse(r.sink, err))
 	}
 	r.pos += int64(wire.LenPrefix + len(payload))
-	req, err := decode(payload, r.last, r.sink)
+	req, err := decode(payload, start, r.sink)
 	if err != nil {
-		return nil, r.Locate(Refuse(r.sink, err))
+		return nil, fmt.Errorf("the frame at byte %d of the connection: %w",
+			start, Refuse(r.sink, err))
 	}
 	return req, nil
-}
-
-// Locate adds the position of the last frame to err.
-func (r *Reader) Locate(err error) error {
-	return fmt.Errorf("the frame at byte %d of the connection: %w", r.last, err)
 }

@@ -93,7 +93,7 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 	}
 	outer := n.current
 	n.current = r
-	frame, _ := req.Response() // with acks=0, readResults takes the errors from the entries
+	frame := req.Response() // with acks=0, readResults takes the errors from the entries
 	n.current = outer
 	if r.State != event.Pending { // Faults.CrashAfter named a stage that the request has skipped
 		return

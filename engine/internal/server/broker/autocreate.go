@@ -11,7 +11,7 @@ import (
 // request and auto.create.topics.enable allow it, the topic is created and returned as created. As
 // in Kafka, the error still says that it does not exist, so the client has to ask again.
 //
-// Errors: partition.ErrUnknownPartition; those of CreateTopic, except meta.ErrExists.
+// Errors: request.ErrUnknownPartition; those of CreateTopic, except meta.ErrExists.
 // Source: KafkaApis.getTopicMetadata and DefaultAutoTopicCreationManager.createTopics, 4.1.0.
 func (b *Broker) DescribeTopic(name string, allowCreate bool) (t, created *meta.Topic, err error) {
 	cluster := b.cfg.Metadata

@@ -36,7 +36,6 @@ import (
 	"kaenlog/engine/internal/server/delay"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
-	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
@@ -166,9 +165,9 @@ func (b *Broker) find(id request.Partition) (*Partition, error) {
 		return p, nil
 	}
 	if b.Partition(request.Partition{Topic: id.Topic}) != nil {
-		return nil, partition.ErrUnknownPartition
+		return nil, request.ErrUnknownPartition
 	}
-	return nil, partition.ErrUnknownTopic
+	return nil, request.ErrUnknownTopic
 }
 
 // InitProducerID returns a producer id that has never been used.

@@ -26,6 +26,8 @@ type fixture struct {
 	disk  *crashfs.FS
 	log   *partition.Partition
 
+	events *trace.Recorder
+
 	mu   sync.Mutex
 	done []*request.Produce
 }
@@ -34,17 +36,19 @@ const batchBytes = 69 // of one record with the value "v"
 
 // open starts broker A with the topic t, whose id is zero. A second broker exists only in the
 // metadata: see followerHas.
-func open(t *testing.T, s meta.Settings) *fixture {
-	f := &fixture{t: t, disk: crashfs.New()}
+func open(t *testing.T, s meta.Settings) *fixture { return openWithID(t, s, [16]byte{}) }
+
+func openWithID(t *testing.T, s meta.Settings, topicID [16]byte) *fixture {
+	f := &fixture{t: t, disk: crashfs.New(), events: &trace.Recorder{}}
 	s.SegmentBytes = 2 * batchBytes
 	cluster := meta.NewCluster(s)
 	topic, err := cluster.NewTopic("t", cluster.Settings.Partitions, nil, 0)
 	must(t, err)
-	topic.ID = [16]byte{}
+	topic.ID = topicID
 	cluster.Add(topic)
 	f.Broker = New(Config{Metadata: cluster, FS: durable(f.disk),
 		NowMs: func() int64 { return f.nowMs }, Alive: func(replica.ID) bool { return true },
-		Trace: func(*meta.Partition) trace.Sink { return &trace.Recorder{} }})
+		Trace: func(*meta.Partition) trace.Sink { return f.events }})
 	must(t, f.Start())
 	for _, p := range f.Partitions() {
 		must(t, p.ApplyRole(p.Leadership))
@@ -90,6 +94,11 @@ func (f *fixture) produce(acks int16, to ...request.Partition) *request.Produce 
 	if to == nil {
 		to = []request.Partition{{}}
 	}
+	return f.receive(produceFrame(acks, b, to...))
+}
+
+// produceFrame encodes a request with the same batch for each of the partitions.
+func produceFrame(acks int16, b []byte, to ...request.Partition) []byte {
 	body := &wire.ProduceRequest{Acks: acks, TimeoutMs: 1000}
 	for _, id := range to {
 		body.Topics = append(body.Topics, wire.ProduceTopic{ID: id.Topic,
@@ -97,7 +106,11 @@ func (f *fixture) produce(acks int16, to ...request.Partition) *request.Produce 
 	}
 	header := wire.AppendRequestHeader(nil,
 		wire.RequestHeader{APIKey: wire.APIProduce, APIVersion: wire.ProduceVersion}, 2)
-	frame := wire.AppendFrame(nil, wire.AppendProduceRequest(header, body))
+	return wire.AppendFrame(nil, wire.AppendProduceRequest(header, body))
+}
+
+// receive passes a frame's request to the broker.
+func (f *fixture) receive(frame []byte) *request.Produce {
 	req, err := request.NewReader(bytes.NewReader(frame), nil).Next()
 	if err != nil {
 		f.t.Fatal(err)
@@ -178,8 +191,8 @@ func TestEachEntryHasItsOwnOutcome(t *testing.T) {
 	entries := f.produce(1, request.Partition{Index: 1}, request.Partition{},
 		request.Partition{Topic: [16]byte{1}}).Entries
 	entries = append(entries, f.produce(1, request.Partition{}, request.Partition{}).Entries...)
-	for i, want := range []error{partition.ErrUnknownPartition, nil, partition.ErrUnknownTopic,
-		partition.ErrTwice, partition.ErrTwice} {
+	for i, want := range []error{request.ErrUnknownPartition, nil, request.ErrUnknownTopic,
+		request.ErrTwice, request.ErrTwice} {
 		if !errors.Is(entries[i].Err, want) {
 			t.Errorf("entry %d: got %v, want %v", i, entries[i].Err, want)
 		}

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/partition"
@@ -28,7 +29,7 @@ import (
 // DeleteTopic deletes a topic with its records, its producers' state, its overrides and the groups'
 // offsets in it. The next Poll answers the fetches that wait for it.
 //
-// Errors: partition.ErrUnknownTopic; the file system's, and then the topic is still there. Files
+// Errors: request.ErrUnknownTopic; the file system's, and then the topic is still there. Files
 // that cannot be removed are a warning.
 // Durability: a crash leaves the whole topic, or nothing of it.
 // Concurrency: a request that is using one of its logs gets an error that IsDeleted recognises.
@@ -43,7 +44,7 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 	defer b.admin.Unlock()
 	t := b.cfg.Metadata.TopicByID(id)
 	if t == nil {
-		return partition.ErrUnknownTopic
+		return request.ErrUnknownTopic
 	} else if meta.IsInternal(t.Name) {
 		return errInternal(t.Name)
 	}

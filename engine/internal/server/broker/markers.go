@@ -55,7 +55,7 @@ func (b *Broker) appendMarkers(markers []txn.Marker) (*request.Produce, []*Parti
 func (b *Broker) appendMarker(m txn.Marker) (_ *Partition, offset int64, err error) {
 	t := b.cfg.Metadata.Topic(m.Partition.Topic)
 	if !t.Has(m.Partition.Index) {
-		return nil, -1, partition.ErrUnknownPartition
+		return nil, -1, request.ErrUnknownPartition
 	} else if t.Name == OffsetsTopic {
 		groups, err := b.Coordinator()
 		if err != nil {

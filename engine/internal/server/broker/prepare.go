@@ -3,6 +3,7 @@ package broker
 import (
 	"errors"
 
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 )
@@ -55,7 +56,7 @@ func (b *Broker) Prepare(f *Fetch, buffers *FetchBuffers) {
 			e.setOffsets(p)
 			used += e.Size()
 		case IsDeleted(e.Err):
-			e.Err = partition.ErrUnknownTopic
+			e.Err = request.ErrUnknownTopic
 		}
 	}
 }

@@ -16,6 +16,10 @@ import (
 // in the log.
 var ErrTimedOut = kerr.New(kerr.RequestTimedOut, "appended, but not replicated in time")
 
+// errNotEnough is the outcome of an acks=all entry that was appended, but that too few replicas
+// have. The batch stays in the log.
+var errNotEnough = kerr.New(kerr.NotEnoughReplicasAfterAppend, "appended, but not replicated")
+
 // Produce appends the request's batches and calls done once every entry has its outcome: before it
 // returns, or from a later Poll if the request has to wait for replicas. It skips an entry that has
 // an error already.
@@ -152,7 +156,7 @@ func checkReplicas(req *request.Produce, pending []*Partition, expired bool) boo
 		case e.Err != nil: // another broker leads now
 		case p.Log.HighWatermark() > e.Last:
 			if !p.replica.Enough() || p.broker.cfg.Demo.TooFewReplicas {
-				e.Err = partition.ErrNotEnough
+				e.Err = errNotEnough
 			}
 		case !p.broker.replicates(): // it was published, until another's sync failed and cut it off
 			e.Err = partition.ErrStopped

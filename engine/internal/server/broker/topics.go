@@ -8,8 +8,8 @@ import (
 	"path"
 	"slices"
 
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
@@ -66,7 +66,7 @@ func (b *Broker) createTopic(name string, partitions int64, overrides []meta.Ove
 
 // AddPartitions raises the number of a topic's partitions to total.
 //
-// Errors: partition.ErrUnknownPartition for an unknown topic; those of meta.Cluster.NewPartitions;
+// Errors: request.ErrUnknownPartition for an unknown topic; those of meta.Cluster.NewPartitions;
 // the file system's. Nothing has changed then.
 // Durability: a crash leaves all of the new partitions, or none.
 // Source: ReplicationControlManager.createPartitions, 4.1.0.
@@ -92,7 +92,7 @@ func (b *Broker) AddPartitions(name string, total int64, validateOnly bool) erro
 // AlterTopic replaces a topic's overrides with what edit makes of a copy of them. They apply from
 // the next request on.
 //
-// Errors: partition.ErrUnknownPartition for an unknown topic; those of edit and meta.Settings.With;
+// Errors: request.ErrUnknownPartition for an unknown topic; those of edit and meta.Settings.With;
 // the file system's. Nothing has changed then.
 // Durability: a crash leaves all the old overrides, or all the new ones.
 // Source: ConfigurationControlManager.incrementalAlterConfigs, 4.1.0.
@@ -136,7 +136,7 @@ func (b *Broker) alterTopic(t *meta.Topic, overrides []meta.Override) error {
 
 // UnknownTopic returns the error for a name that no topic has.
 func UnknownTopic(name string) error {
-	return partition.ErrUnknownPartition.WithMsg(fmt.Sprintf("the topic %.60q does not exist", name))
+	return request.ErrUnknownPartition.WithMsg(fmt.Sprintf("the topic %.60q does not exist", name))
 }
 
 // saveTopics stores the line of every topic, but these lines for the topics that they name.

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -97,7 +98,7 @@ func TestDeletingATopicAnswersItsFetchesAndFreesItsBytes(t *testing.T) {
 	again, err := f.CreateTopic("orders", 1, nil, false) // in the same millisecond
 	must(t, err)
 	entries := f.produce(1, p.ID(), again.Partitions()[0].ID()).Entries
-	if entries[0].Err != partition.ErrUnknownTopic || entries[1].Err != nil || entries[1].Base != 0 {
+	if entries[0].Err != request.ErrUnknownTopic || entries[1].Err != nil || entries[1].Base != 0 {
 		t.Errorf("%+v", entries)
 	}
 }
