@@ -1,4 +1,4 @@
-// Package batch reads, checks, builds and rewrites Kafka's record batch, magic 2, on plain
+// Package batch reads, checks and builds Kafka's record batch, magic 2, on plain
 // bytes: no I/O, no clock, no allocation while reading.
 //
 // # The batch

@@ -23,10 +23,7 @@ import (
 //  6. kmsg, the outside witness, reads the same header; it reads each accepted record to the
 //     same fields, or it refuses one whose varints are not in their shortest form, which Kafka
 //     and this package take.
-//  7. Rewritten with all of its records, a stored batch is the same bytes; with some left out
-//     it is one that may be stored, holds the others byte for byte, and keeps its place in the
-//     offsets and in the sequences.
-//  8. Built again from its records, an accepted batch has the same records, byte for byte where
+//  7. Built again from its records, an accepted batch has the same records, byte for byte where
 //     they are in their shortest form.
 func FuzzBatch(f *testing.F) {
 	for _, b := range seeds(f) {
@@ -91,9 +88,6 @@ func examine(t testing.TB, data []byte) {
 			}
 		}
 		builtAgain(t, b)
-	}
-	if stored && walked {
-		rewritten(t, data)
 	}
 	if !bytes.Equal(data, before) {
 		t.Fatal("reading changed the bytes")
@@ -229,34 +223,6 @@ func shortForm(r *batch.Record, headers []batch.Header) []byte {
 	}
 	k.Length = int32(len(k.AppendTo(nil)) - 1) // a length of 0 takes one byte
 	return k.AppendTo(nil)
-}
-
-// rewritten rewrites a stored batch as a compaction does.
-func rewritten(t testing.TB, src batch.Batch) {
-	t.Helper()
-	all, err := batch.AppendRewritten(nil, src, func(*batch.Record) bool { return true })
-	if err != nil || !bytes.Equal(all, src) {
-		t.Fatalf("rewritten with all records: %v\n%x, was\n%x", err, all, []byte(src))
-	}
-	n := 0
-	var kept []byte
-	some, err := batch.AppendRewritten([]byte("before"), src, func(r *batch.Record) bool {
-		n++
-		if n%2 == 0 {
-			kept = append(kept, src[r.Pos:r.Pos+int64(r.Size)]...)
-		}
-		return n%2 == 0
-	})
-	if err != nil || !bytes.HasPrefix(some, []byte("before")) {
-		t.Fatalf("rewritten with every other record: %v, %x", err, some)
-	}
-	b := batch.Batch(some[len("before"):])
-	if err := batch.CheckStored(b); err != nil || !bytes.Equal(b[batch.HeaderSize:], kept) ||
-		int(b.Count()) != n/2 || b.BaseOffset() != src.BaseOffset() ||
-		b.LastOffset() != src.LastOffset() || b.ProducerID() != src.ProducerID() ||
-		b.BaseSequence() != src.BaseSequence() || b.LastSequence() != src.LastSequence() {
-		t.Fatalf("%d of %d records are kept: %v, %x", n/2, n, err, []byte(b))
-	}
 }
 
 // builtAgain builds an accepted batch from its records.

@@ -2,14 +2,11 @@ package partition_test
 
 import (
 	"fmt"
-	"path"
 	"reflect"
 	"slices"
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/partition"
-	"kaenlog/engine/segment"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
@@ -158,71 +155,57 @@ func TestProducerThatRolledAwayIsNeverSeen(t *testing.T) {
 	})
 }
 
-// A compaction rewrites every batch of the log: nothing of a window may depend on which
-// records were kept, or whether any was.
-func TestWindowIsTheSameAfterEveryBatchWasRewritten(t *testing.T) {
-	keeps := map[string]func(*batch.Record) bool{
-		"all records":   func(*batch.Record) bool { return true },
-		"every second":  func(r *batch.Record) bool { return r.OffsetDelta%2 == 0 },
-		"the last gone": func(r *batch.Record) bool { return r.OffsetDelta < 2 },
-		"none":          func(*batch.Record) bool { return false },
-	}
-	for name, keep := range keeps {
+// Compaction removes the records without a key. Nothing of a window may depend on which records of
+// a batch were kept. A batch that keeps none stays only if it is its producer's last.
+func TestWindowSurvivesTheCompactionOfEveryBatch(t *testing.T) {
+	const lastFive = "epoch 0: 12..14 15..17 18..20 21..23 24..26"
+	for name, row := range map[string]struct {
+		kept   []int // the offset deltas that have a key
+		window string
+	}{
+		"all records":   {[]int{0, 1, 2}, lastFive},
+		"every second":  {[]int{0, 2}, lastFive},
+		"the last gone": {[]int{0, 1}, lastFive},
+		"none":          {nil, "epoch 0: 24..26"},
+	} {
 		t.Run(name, func(t *testing.T) {
 			everywhere(t, func(t *testing.T, fsys *vfstest.FS, dir string) {
-				compact(t, fsys, dir, keep)
+				b := open(t, fsys, dir, nil)
+				for i := range int32(9) {
+					b.mustSend(partlyKeyed(batch.Producer{ID: 9, BaseSequence: 3 * i}, row.kept))
+					b.mustSend(partlyKeyed(
+						batch.Producer{ID: 10, Epoch: int16(i / 5), BaseSequence: 3 * (i % 5)}, row.kept))
+				}
+				before, end := b.windows(), b.LogEnd()
+				b.must(b.Roll())
+				if r := b.compact(forced); r.Kept != int64(18*len(row.kept)) {
+					t.Fatalf("the pass reports %+v", r)
+				}
+
+				b = b.again(nil) // without snapshots, so the windows come from the batches
+				if got := b.window(9); got != row.window || b.LogEnd() != end {
+					t.Errorf("the window is %s; log end %d, was %d", got, b.LogEnd(), end)
+				}
+				if after := b.windows(); row.kept != nil && !reflect.DeepEqual(after, before) {
+					t.Errorf("the windows are\n%v, were\n%v", after, before)
+				}
+				if got := b.mustSend(numbered(9, 0, 24, 3)); got != end-6 {
+					t.Errorf("the last batch again gets offset %d, want its old one, %d", got, end-6)
+				}
+				if got := b.mustSend(numbered(9, 0, 27, 3)); got != end {
+					t.Errorf("the next gets offset %d, want %d", got, end)
+				}
 			})
 		})
 	}
 }
 
-func compact(t *testing.T, fsys *vfstest.FS, dir string, keep func(*batch.Record) bool) {
-	b := open(t, fsys, dir, func(c *partition.Config) { c.SegmentBytes = 700 })
-	for i := range int32(9) {
-		b.mustSend(numbered(9, 0, 3*i, 3))
-		b.mustSend(numbered(10, int16(i/5), 4*(i%5), 4))
+// partlyKeyed makes a batch of three records, of which these have keys that no other record has.
+func partlyKeyed(p batch.Producer, deltas []int) []byte {
+	records := slices.Repeat([]batch.NewRecord{{Timestamp: now, Value: []byte("vvv")}}, 3)
+	for _, delta := range deltas {
+		records[delta].Key = fmt.Append(nil, p, delta)
 	}
-	bases := b.Segments()
-	if len(bases) < 3 {
-		t.Fatalf("the segments begin at %v", bases)
-	}
-	b = b.again(nil)
-	before, end := b.windows(), b.LogEnd()
-	if err := b.Close(); err != nil {
-		t.Fatal(err)
-	}
-	all := files(t, fsys, dir)
-	for _, base := range bases {
-		name := segment.FileName(base, segment.LogSuffix)
-		var out []byte
-		for in := []byte(all[name]); len(in) > 0; {
-			one := batch.Batch(in)[:batch.Batch(in).Size()]
-			var err error
-			if out, err = batch.AppendRewritten(out, one, keep); err != nil {
-				t.Fatal(err)
-			}
-			in = in[len(one):]
-		}
-		if err := fsys.Remove(path.Join(dir, name)); err != nil {
-			t.Fatal(err)
-		}
-		f, err := fsys.Create(path.Join(dir, name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if _, err := f.Append(out); err != nil {
-			t.Fatal(err)
-		}
-		f.Close()
-	}
-	b = open(t, fsys, dir, nil)
-	if after := b.windows(); !reflect.DeepEqual(after, before) || b.LogEnd() != end {
-		t.Errorf("log end %d, was %d; the windows are\n%v, were\n%v", b.LogEnd(), end, after, before)
-	}
-	if got := words(b.send(numbered(9, 0, 24, 3))); got != fmt.Sprintf("offset %d", end-7) {
-		t.Errorf("the last batch again is answered %s, want its old offset %d", got, end-7)
-	}
-	if got := words(b.send(numbered(9, 0, 27, 3))); got != fmt.Sprintf("offset %d", end) {
-		t.Errorf("the next is answered %s, want %d", got, end)
-	}
+	b, _ := batch.Append(nil, p, records)
+	return b
 }

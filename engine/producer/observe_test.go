@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/storage/cleaner"
 	"kaenlog/engine/producer"
 )
 
@@ -121,9 +122,10 @@ func TestRebuildBeginsAtAnySequence(t *testing.T) {
 
 func TestBatchThatCompactionEmptiedHoldsItsPlace(t *testing.T) {
 	whole := stored(t, batch.Producer{ID: 9, Epoch: 1, BaseSequence: 0}, 4, 10)
-	empty, err := batch.AppendRewritten(nil, whole, func(*batch.Record) bool { return false })
-	if err != nil {
-		t.Fatal(err)
+	// The records have no keys, so none of them stays.
+	empty, err := cleaner.NewPass(cleaner.Config{End: 14, MapBytes: 1 << 10}).Filter(whole)
+	if err != nil || len(empty) != batch.HeaderSize {
+		t.Fatal(len(empty), err)
 	}
 	a, _ := observe(whole).Window(9)
 	b, _ := observe(empty).Window(9)

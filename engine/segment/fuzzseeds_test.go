@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/storage/cleaner"
 	"kaenlog/engine/vfs"
 )
 
@@ -18,10 +19,26 @@ type openSeed struct {
 // compacted makes a batch of records 0 to 4 of which the first n are left.
 func compacted(t testing.TB, base int64, n int) batch.Batch {
 	t.Helper()
-	src := made(t, base, 5, now, 50)
-	b, err := batch.AppendRewritten(nil, src, func(r *batch.Record) bool {
-		return int(r.OffsetDelta) < n
-	})
+	records := make([]batch.NewRecord, 5)
+	for i := range records {
+		records[i] = batch.NewRecord{Timestamp: now, Value: []byte("some value")}
+		if i < n {
+			records[i].Key = []byte{byte(i)}
+		}
+	}
+	b, err := batch.Append(nil, batch.NoProducer, records)
+	if err != nil {
+		t.Fatal(err)
+	}
+	batch.Batch(b).Stamp(base, 0)
+	return withoutKeyless(t, b)
+}
+
+// withoutKeyless returns what compaction leaves of b if none of its keys is superseded.
+func withoutKeyless(t testing.TB, b batch.Batch) batch.Batch {
+	t.Helper()
+	pass := cleaner.NewPass(cleaner.Config{End: b.LastOffset() + 1, MapBytes: 1 << 10})
+	b, err := pass.Filter(b)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -233,9 +233,9 @@ var stories = []story{
 	{"a batch that compaction took a record from",
 		changed(func(b batch.Batch) { b[60] = 1; seal(b) }), 3, 5, nil, nil, 0},
 	{"a batch that compaction emptied", func(t *testing.T, a, b, c batch.Batch) []byte {
-		b, err := batch.AppendRewritten(nil, b, func(*batch.Record) bool { return false })
-		if err != nil || len(b) != 61 {
-			t.Fatal(len(b), err)
+		b = withoutKeyless(t, b)
+		if len(b) != 61 {
+			t.Fatal(len(b))
 		}
 		return join(a, b, c)
 	}, 3, 5, nil, nil, 0},

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"math"
+	"strings"
 	"testing"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -89,6 +90,29 @@ func TestARewrittenBatchKeepsItsIdentityAndItsRecordsTimestamps(t *testing.T) {
 	}
 	if len(b) != batch.HeaderSize || clean(t, Config{}, b, stored(14, record(0, "z", v))) != nil {
 		t.Error("the empty batch has a body, or outlives its producer")
+	}
+}
+
+func TestARewrittenBatchKeepsItsPlaceWhicheverRecordsStay(t *testing.T) {
+	for subset := range 16 {
+		records := make([]batch.NewRecord, 4) // those that get no key are removed
+		var kept string
+		for i := range records {
+			if subset>>i&1 == 1 {
+				records[i] = record(100+int64(i), fmt.Sprint("k", i), []byte("v"))
+				kept += fmt.Sprintf(", +%d k%d at %d []", i, i, 100+i)
+			}
+		}
+		source := stored(42, records...)
+		before := bytes.Clone(source)
+		got := decode(t, clean(t, Config{}, source))
+		if !strings.HasPrefix(got, "42+3 epoch 4 producer 7/2/30 ") || !strings.HasSuffix(got, kept) ||
+			strings.Count(got, ",") != strings.Count(kept, ",") {
+			t.Errorf("subset %04b: %s", subset, got)
+		}
+		if !bytes.Equal(source, before) {
+			t.Errorf("subset %04b: the source was changed", subset)
+		}
 	}
 }
 
