@@ -114,7 +114,9 @@ func produceWith(records []byte, maxMessage, segment int64) error {
 	if err != nil {
 		return err
 	}
-	return batch.ValidateProduced(b, maxMessage, segment)
+	rules := batch.Rules{MaxMessageBytes: maxMessage, SegmentBytes: segment}
+	_, _, err = rules.Validate(b)
+	return err
 }
 
 // wantError checks kind, code and that the error tells where, what and what would be right.

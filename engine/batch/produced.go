@@ -12,7 +12,7 @@ package batch
 //	  length at least 49, and bytes behind it                    ErrManyBatches      87
 //	  magic over 2 or negative, or length under 49               ErrCorrupt           2
 //	the partition's own: acks not -1, 0 or 1                                         21
-//	ValidateProduced
+//	Rules.Validate
 //	  base offset not 0                                          ErrBaseOffset       87
 //	  larger than max.message.bytes                              ErrTooLarge         10
 //	  CRC differs                                                ErrCRC               2
@@ -22,9 +22,9 @@ package batch
 //	  control bit                                                ErrInvalidRecord    87
 //	  producer id without a sequence                             ErrInvalidRecord    87
 //	  records fewer, more, malformed; deltas not 0, 1, 2 …       ErrInvalidRecord    87
-//	  with Rules: a timestamp too far ahead or behind            a RecordsError      32
-//	  with Rules: a record without a key                         a RecordsError      87
-//	  with Rules: too large in the topic's codec                 ErrTooLarge         10
+//	  if set: a timestamp too far ahead or behind                a RecordsError      32
+//	  if set: a record without a key                             a RecordsError      87
+//	  if set: too large in the topic's codec                     ErrTooLarge         10
 //	  larger than segment.bytes                                  ErrSegmentTooSmall  18
 //	the partition's own: the sequence is not the expected one                        45
 
@@ -72,23 +72,6 @@ func ParseProduced(records []byte) (Batch, error) {
 		return nil, badLength(length)
 	}
 	return b, nil
-}
-
-// ValidateProduced holds a batch that ParseProduced gave to all that can be told from its
-// bytes and the two limits. A size equal to a limit passes. It is Rules.Validate without the
-// optional rules.
-//
-// Errors: as in the table above, with position in the batch, field, found and allowed.
-func ValidateProduced(b Batch, maxMessageBytes, segmentBytes int64) error {
-	return ValidateProducedWith(nil, b, maxMessageBytes, segmentBytes)
-}
-
-// ValidateProducedWith is ValidateProduced, but it accepts a compressed batch whose records are
-// valid when d has decompressed them.
-func ValidateProducedWith(d Decompressor, b Batch, maxMessageBytes, segmentBytes int64) error {
-	rules := Rules{Decompress: d, MaxMessageBytes: maxMessageBytes, SegmentBytes: segmentBytes}
-	_, _, err := rules.Validate(b)
-	return err
 }
 
 // checkHeader looks at what a produced header alone can get wrong.

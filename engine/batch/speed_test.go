@@ -70,7 +70,7 @@ func BenchmarkCheckAndWalk100RecordsOf100Bytes(b *testing.B) {
 	}
 }
 
-func BenchmarkValidateProduced100RecordsOf100Bytes(b *testing.B) {
+func BenchmarkValidate100RecordsOf100Bytes(b *testing.B) {
 	_, data := hundred(b)
 	b.SetBytes(int64(len(data)))
 	b.ReportAllocs()

@@ -51,9 +51,6 @@ func appendUvarlong(dst []byte, v uint64) []byte {
 
 //lesson:end varint
 
-// UvarintSize gives how many bytes AppendUvarint appends for v.
-func UvarintSize(v uint32) int { return uvarlongSize(uint64(v)) }
-
 // VarintSize gives how many bytes AppendVarint appends for v.
 func VarintSize(v int32) int { return uvarlongSize(uint64(uint32(v<<1) ^ uint32(v>>31))) }
 

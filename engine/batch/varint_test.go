@@ -96,8 +96,5 @@ func TestVarintsComeBackAndTheirSizesAreTold(t *testing.T) {
 		if got, n := batch.Uvarint(unsigned); got != uint32(v) || n != len(unsigned) {
 			t.Errorf("unsigned varint %d comes back as %d from %x", uint32(v), got, unsigned)
 		}
-		if n := batch.UvarintSize(uint32(v)); n != len(unsigned) {
-			t.Errorf("UvarintSize(%d) is %d, bytes are %d", uint32(v), n, len(unsigned))
-		}
 	}
 }

@@ -67,8 +67,8 @@ func TestRecoverOfAFileLosesNoByte(t *testing.T) {
 	faulty(t,
 		func() *crashfs.FS { return durable(t, 3, 0, tail...) },
 		func(fsys vfs.FS) error {
-			r, err := inspect.Recover(&inspect.Target{FS: fsys, Name: name, Label: "x"}, false,
-				func(string, int64, int64, int64) {})
+			target := &inspect.Target{FS: fsys, Name: name, Label: "x"}
+			r, err := inspect.Repair(target, inspect.RepairOptions{})
 			if err == nil && r.Dropped != int64(len(tail)) {
 				t.Fatalf("%+v", r)
 			}

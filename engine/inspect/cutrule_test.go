@@ -20,7 +20,7 @@ func cutByDefault(t *testing.T, log []byte) int {
 	t.Helper()
 	files := map[string][]byte{name: log}
 	byTool, byLibrary := filesOf(t, files), filesOf(t, files)
-	_, toolErr := inspect.Recover(&inspect.Target{FS: byTool, Name: dir}, false, nil)
+	_, toolErr := inspect.Repair(&inspect.Target{FS: byTool, Name: dir}, inspect.RepairOptions{})
 	l, err := segment.Open(byLibrary, dir, segment.Config{}, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -86,7 +86,7 @@ func TestACutDoesNotHandRecordsToALaterMarker(t *testing.T) {
 	for _, files := range []map[string][]byte{txnLog("7 7-! | 7 7+"),
 		txnLog("7 7+! | 7 7-", [4]int64{7, 2, 3, 4})} {
 		fsys := filesOf(t, files)
-		_, err := inspect.Recover(&inspect.Target{FS: fsys, Name: name}, false, nil)
+		_, err := inspect.Repair(&inspect.Target{FS: fsys, Name: name}, inspect.RepairOptions{})
 		if !errors.Is(err, inspect.ErrOutcome) {
 			t.Error(err)
 		}
@@ -103,14 +103,14 @@ func TestAKillLeavesNoPartialCutFile(t *testing.T) {
 		fsys.FailIf(false, func(call int, _ vfstest.Call) error {
 			return map[bool]error{true: killed}[call > lastCall]
 		})
-		_, err = inspect.Recover(&inspect.Target{FS: fsys, Name: dir}, false, nil)
+		_, err = inspect.Repair(&inspect.Target{FS: fsys, Name: dir}, inspect.RepairOptions{})
 		if e, err := disk.Stat(name + ".cut"); err == nil && e.Size != int64(len(tail)) {
 			t.Fatalf("killed after call %d: the .cut file has %d bytes", lastCall, e.Size)
 		}
 	}
 
 	fsys := filesOf(t, map[string][]byte{name: append(kafka(t), tail...), name + ".cut.tmp": tail[:9]})
-	r, err := inspect.Recover(&inspect.Target{FS: fsys, Name: dir, Label: dir}, false, nil)
+	r, err := inspect.Repair(&inspect.Target{FS: fsys, Name: dir, Label: dir}, inspect.RepairOptions{})
 	if err != nil || r.Cut != name+".cut" || !bytes.Equal(get(t, fsys, r.Cut), tail) {
 		t.Errorf("the next repair: %+v, %v", r, err)
 	}

@@ -178,14 +178,14 @@ func place(t *testing.T, older, index, last []byte, shape uint8) (fsys vfs.FS, t
 
 // Invariants, whatever bytes stand in a directory's files, or in a file with a name of its own:
 //
-//  1. Nothing panics; walking and a dry recovery fail for nothing but what Recover refuses,
+//  1. Nothing panics; walking and a dry recovery fail for nothing but what Repair refuses,
 //     and change no file.
 //  2. What a walk tells stands in the file: a good batch has a right CRC and as many records as
 //     it counts, or a fault says why not; faults lie inside the file and name it; nothing of a
 //     file that is not empty goes without a word; the sums are those of what was told.
 //  3. A walk without a fault and without old messages is a log that opens with no torn byte and
 //     gives all of its bytes to a reader, and any other walk is one that does not.
-//  4. Recover keeps the good batches from the start of the last segment, as told by the walk,
+//  4. Repair keeps the good batches from the start of the last segment, as told by the walk,
 //     and so does the segment's own recovery: same bytes, same next offset, same count,
 //     unless there are old messages or suspect offsets.
 //  5. What it cuts is in NAME.cut, unless it is zeros, and only indexes change besides; then a

@@ -28,7 +28,7 @@ func TestRecoverThatIsInterruptedLeavesEverythingAsItWas(t *testing.T) {
 				guarded++
 				return work(func() bool { asked++; return asked > at })
 			}}
-		r, err := inspect.Recover(&target, false, func(string, int64, int64, int64) {})
+		r, err := inspect.Repair(&target, inspect.RepairOptions{})
 		if guarded != 1 {
 			t.Fatalf("guarded %d times", guarded)
 		}
@@ -62,7 +62,7 @@ func TestRecoverGuardsNothingWhereNothingIsCut(t *testing.T) {
 				t.Errorf("%s: guarded", row.story)
 				return nil
 			}}
-		if _, err := inspect.Recover(&target, row.dry, nil); err != nil {
+		if _, err := inspect.Repair(&target, inspect.RepairOptions{DryRun: row.dry}); err != nil {
 			t.Errorf("%s: %v", row.story, err)
 		}
 	}
@@ -91,7 +91,7 @@ func TestProgressIsToldOfEachFileMebibyteByMebibyte(t *testing.T) {
 		t.Errorf("walk: %q", got)
 	}
 	got = nil
-	if _, err := inspect.Recover(&target, false, func(string, int64, int64, int64) {}); err != nil {
+	if _, err := inspect.Repair(&target, inspect.RepairOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	const cut = "d/00000000000000000004.log.cut "

@@ -29,7 +29,7 @@ var (
 	// cut; somebody else writes to it.
 	ErrChanged = kerr.New(kerr.KafkaStorageError, "the file changed while it was being read")
 
-	// ErrInterrupted: Recover was asked to end before it had cut anything.
+	// ErrInterrupted: Repair was asked to end before it had cut anything.
 	ErrInterrupted = kerr.New(kerr.KafkaStorageError, "interrupted; nothing was changed")
 )
 

@@ -14,7 +14,7 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// Report is what Recover found and did.
+// Report is the part of a RepairReport that says what was kept and what was cut.
 type Report struct {
 	File       string
 	Batches    int64
@@ -62,12 +62,6 @@ type RepairReport struct {
 	IndexedOffset int64    // the highest that an index had after the last intact batch, or 0
 	Rebuilt       []string // labels of indexes
 	SetAside      []string // labels of producer snapshots, before .cut was added
-}
-
-// Recover is Repair with its default options.
-func Recover(t *Target, dry bool, gap func(file string, pos, first, last int64)) (Report, error) {
-	r, err := Repair(t, RepairOptions{DryRun: dry, Gap: gap})
-	return r.Report, err
 }
 
 // Repair truncates a file, or the last segment of a directory, at its first bad batch. It saves

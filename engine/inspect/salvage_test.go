@@ -170,7 +170,8 @@ func TestRepairNoticesAnUnlockedWriterInPreallocatedSpace(t *testing.T) {
 		put(t, fsys, name, written)
 		return work(func() bool { return false })
 	}
-	_, err := inspect.Recover(&inspect.Target{FS: fsys, Name: dir, Guard: guard}, false, nil)
+	target := &inspect.Target{FS: fsys, Name: dir, Guard: guard}
+	_, err := inspect.Repair(target, inspect.RepairOptions{})
 	if !errors.Is(err, inspect.ErrChanged) || !bytes.Equal(get(t, fsys, name), written) {
 		t.Error(err)
 	}

@@ -141,7 +141,7 @@ func TestWhatIsNoLogIsAnError(t *testing.T) {
 		if err := inspect.Walk(at, true, &seen{}); !errors.Is(err, want) {
 			t.Errorf("walking %s is %v", target, err)
 		}
-		if _, err := inspect.Recover(at, false, nil); !errors.Is(err, want) {
+		if _, err := inspect.Repair(at, inspect.RepairOptions{}); !errors.Is(err, want) {
 			t.Errorf("recovering %s is %v", target, err)
 		}
 	}
@@ -158,7 +158,7 @@ func TestADirectoryWithASegmentsNameIsAFault(t *testing.T) {
 		t.Errorf("got %q", s.all)
 	}
 	at := &inspect.Target{FS: fsys, Name: dir, Label: dir}
-	if _, err := inspect.Recover(at, false, nil); err == nil {
+	if _, err := inspect.Repair(at, inspect.RepairOptions{}); err == nil {
 		t.Error("recover took it")
 	}
 }

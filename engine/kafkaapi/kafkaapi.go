@@ -27,12 +27,6 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// DefaultMaxPartitions is the default of Config.MaxPartitions.
-const DefaultMaxPartitions = 1000
-
-// DefaultTimestampAfterMaxMs is Kafka's message.timestamp.after.max.ms.
-const DefaultTimestampAfterMaxMs = 60 * 60 * 1000
-
 // Config describes a broker. Zero values mean the defaults.
 type Config struct {
 	FS    vfs.FS
@@ -42,7 +36,7 @@ type Config struct {
 	DirLabel string // what DescribeLogDirs calls the data root; by default Dir, or else "memory"
 
 	Partitions    int64 // of a new topic; default 1
-	MaxPartitions int64 // of all topics together
+	MaxPartitions int64 // of all topics together; default 1,000
 	MaxLogBytes   int64 // the most that is appended, less what Clean frees; default no limit
 
 	// As in partition.Config, but producers expire after a day by default.

@@ -12,7 +12,8 @@ func TestExpireKeepsTheOtherWindowsAndTheirOrder(t *testing.T) {
 	for id := range int64(count) {
 		table.Update(id, 0, producer.Appended{LastOffset: id, TimestampMs: id % 4})
 	}
-	if expired := table.Expire(2); len(expired) != 750 {
+	idle := func(_, newestMs int64) bool { return newestMs <= 2 }
+	if expired := table.ExpireIf(idle); len(expired) != 750 {
 		t.Fatalf("%d expired", len(expired))
 	}
 	for id := range int64(count) {

@@ -132,14 +132,8 @@ func (t *Table) restarted(w *Window, epoch int16, a Appended) bool {
 	return t.AnyFirstSequence && a.FirstSeq() != w.Expected() || t.Fencing && epoch < w.epoch
 }
 
-// Expire forgets the producers whose newest batch is stamped cutoffMs or earlier, and returns their
-// ids.
-func (t *Table) Expire(cutoffMs int64) (expired []int64) {
-	return t.ExpireIf(func(_, newestMs int64) bool { return newestMs <= cutoffMs })
-}
-
-// ExpireIf is Expire for the producers that idle selects, by their id and the timestamp of their
-// newest batch.
+// ExpireIf forgets the producers that idle selects, by their id and the timestamp of their newest
+// batch, and returns their ids.
 func (t *Table) ExpireIf(idle func(id, newestMs int64) bool) (expired []int64) {
 	kept := t.ids[:0]
 	for _, id := range t.ids {

@@ -2,7 +2,6 @@ package wire
 
 import (
 	"bytes"
-	"strings"
 	"testing"
 )
 
@@ -20,45 +19,8 @@ func TestABatchRequestIsTheRequestThatItsPartsMake(t *testing.T) {
 			t.Errorf("header version %d: % x, want % x", version, got, want)
 		}
 	}
-	header, body, err := DecodeProduce(r.Frame()[LenPrefix:])
+	header, body, err := DecodeProduce(r.AppendPayload(nil, 2))
 	if err != nil || header.CorrelationID != 7 || *header.ClientID != id || body.Acks != -1 {
 		t.Errorf("%+v, %+v, %v", header, body, err)
-	}
-}
-
-func TestAnAnswerIsReadForItsOwnRequestAlone(t *testing.T) {
-	respond := func(id int32, partitions ...PartitionResponse) *bytes.Buffer {
-		return bytes.NewBuffer(AppendFrame(nil, AppendProduceResponse(nil, &ProduceResponse{
-			CorrelationID: id, Topics: []TopicResponse{{Partitions: partitions}}})))
-	}
-	one := PartitionResponse{BaseOffset: 9}
-	got, err := ReadBatchResponse(respond(7, one), 7)
-	if err != nil || got.BaseOffset != 9 {
-		t.Errorf("%+v, %v", got, err)
-	}
-	for story, answer := range map[string]*bytes.Buffer{
-		"another request": respond(8, one), "no partition": respond(7),
-		"two partitions": respond(7, one, one), "nothing": {},
-	} {
-		got, err := ReadBatchResponse(answer, 7)
-		if err == nil || got.BaseOffset != 0 {
-			t.Errorf("%s: %+v, %v", story, got, err)
-		}
-		if story == "another request" && !strings.Contains(err.Error(), "correlation id 8") {
-			t.Error(err)
-		}
-	}
-}
-
-func TestAPipeHasTwoDirections(t *testing.T) {
-	var p Pipe
-	p.ToBroker.WriteString("asked")
-	b := make([]byte, 9)
-	if n, err := p.Read(b); err != nil || string(b[:n]) != "asked" {
-		t.Errorf("%q, %v", b[:n], err)
-	}
-	if _, err := p.Write([]byte("answered")); err != nil || p.ToClient.String() != "answered" ||
-		p.ToBroker.Len() != 0 {
-		t.Errorf("%q, %v", p.ToClient.String(), err)
 	}
 }

@@ -69,15 +69,6 @@ func ReadCheckpoint(r *io.SectionReader, expected string, entry func([]string) b
 	return err
 }
 
-// EncodeCheckpoint returns a checkpoint file with one line for each entry.
-func EncodeCheckpoint(entries []string) []byte {
-	data := AppendCheckpointHeader(nil, len(entries))
-	for _, entry := range entries {
-		data = append(append(data, entry...), '\n')
-	}
-	return data
-}
-
 // AppendCheckpointHeader appends the lines that come before a checkpoint file's entries.
 func AppendCheckpointHeader(dst []byte, entries int) []byte {
 	return append(dst, "0\n"+strconv.Itoa(entries)+"\n"...)

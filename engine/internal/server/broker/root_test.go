@@ -53,7 +53,8 @@ func TestATopicKeepsItsIDAndOverridesAndTakesTheRestFromTheBroker(t *testing.T) 
 
 func TestATopicWithoutALineOpensWithAStableID(t *testing.T) {
 	f, _ := withBills(t)
-	must(t, atomicfile.Write(f.cfg.FS, kafkafmt.TopicsFile, kafkafmt.EncodeCheckpoint(nil)))
+	noTopics := kafkafmt.AppendCheckpointHeader(nil, 0)
+	must(t, atomicfile.Write(f.cfg.FS, kafkafmt.TopicsFile, noTopics))
 	must(t, f.boot(alone))
 	found := f.Metadata().Topic("bills")
 	must(t, f.boot(alone))
