@@ -35,7 +35,7 @@ var layers = []string{
 	"internal/audit/search",
 	"internal/audit/settings",
 	"internal/audit/scan",
-	"picture power resend cut",
+	"picture resend cut",
 	"scenario demo demo/golden kafkaapi",
 	"internal/play/playground",
 	"internal/play/incident",

@@ -5,7 +5,6 @@ import (
 	"kaenlog/engine/inspect"
 	"kaenlog/engine/internal/demojson"
 	"kaenlog/engine/internal/text/jsonenc"
-	"kaenlog/engine/trace"
 )
 
 // AppendRun appends the one shape of a run as JSON, on one line without a line ending:
@@ -19,11 +18,6 @@ import (
 // Keys stand in this order; those of flags, values and events in the order of their table.
 // Numbers past 2^53 - 1 on either side are decimal strings. "story" follows, if the run has one.
 func AppendRun(dst []byte, r *demo.Run) []byte { return demojson.AppendRun(dst, r) }
-
-// AppendEvents appends a trace as a JSON array, as it stands in a run.
-func AppendEvents(dst []byte, events []trace.Entry) []byte {
-	return jsonenc.Append(dst, demojson.Events(events))
-}
 
 // AppendValues appends named values as a JSON object, in their order.
 func AppendValues(dst []byte, values []demo.Value) []byte {

@@ -19,9 +19,6 @@ var powerCuts = []string{"./engine/crashfs"}
 // scenarioTests include the property test against a model.
 var scenarioTests = []string{"./engine/internal/play/run"}
 
-// plugTests are those of the lessons' power switch.
-var plugTests = []string{"./engine/power"}
-
 // mutations are the changes that the engine's tests must notice. A place that moved makes the
 // run stop and say so: then the entry is brought along with the code, never dropped.
 var mutations = slices.Concat(syncMutations, appendMutations, cleaningMutations, replicaMutations,

@@ -234,36 +234,9 @@ var syncMutations = []mutation{
 		run:      "OfADemo",
 	},
 	{
-		name: "the plug: no sync before the answer",
-		edits: []edit{{logFile,
-			"\tif err := t.segment.sync(mark{t.Size, t.End}); err != nil {\n",
-			"\tif err := error(nil); err != nil {\n"}},
-		packages: plugTests,
-	},
-	{
-		name: "the plug: answered before the sync",
-		edits: []edit{{flushFile,
-			"\terr := p.Log.Flush(end)\n",
-			"\terr := error(nil)\n"}},
-		packages: plugTests,
-	},
-	{
-		name: "the plug: a broker that shall not sync does",
-		edits: []edit{{"engine/power/crash.go",
-			"IgnoreSyncs: !syncs,", "IgnoreSyncs: !syncs && false,"}},
-		packages: plugTests,
-	},
-	{
-		name: "the plug: the power fails before the write",
+		name: "a simulated power cut comes before the write instead of after it",
 		edits: []edit{{"engine/internal/play/sim/request.go",
 			"\t\treturn event.Assign\n", "\t\treturn event.PageCache\n"}},
-		packages: plugTests,
-	},
-	{
-		name: "the plug: a tail that is not cut",
-		edits: []edit{{"engine/power/crash.go",
-			"\tif _, err := node.Log().TruncateTail(); err != nil {\n\t\treturn err\n\t}\n\tlog, err",
-			"\tlog, err"}},
-		packages: plugTests,
+		packages: []string{"./engine/internal/play/sim"},
 	},
 }

@@ -113,49 +113,6 @@ export interface CommandResult extends Partial<RunShape> {
   elapsedMs: number;
 }
 
-/** A stage in the broker's handling of a Produce request. The power fails right after it. */
-export type Station = "receive" | "assign" | "page-cache" | "sync" | "publish" | "answer";
-
-/**
- * What the producer knows about its batch:
- * - "written": the response reported success.
- * - "not-replicated": the response reported that the batch was appended but not replicated.
- * - "unanswered": no response arrived.
- * - "unasked": it requested no response (acks=0).
- */
-export type Belief = "written" | "not-replicated" | "unanswered" | "unasked";
-
-/** Options of the "power-cut" experiment. */
-export interface PowerCutOptions {
-  /** The acks setting: 0, 1 (default) or "all". */
-  acks?: OptionValue;
-  /** Whether the broker calls fsync before it responds. Default: true. */
-  syncFirst?: OptionValue;
-  /** The `Station` after which the power fails. Default: "answer". */
-  cut?: OptionValue;
-}
-
-/** The result of running recovery on every disk state that the power cut could leave. */
-export interface PowerCutShape {
-  acks: 0 | 1 | -1;
-  syncFirst: boolean;
-  cut: Station;
-  belief: Belief;
-  /** The number of possible disk states: `whole + gone + torn`. */
-  states: number;
-  /** The number of states in which the complete batch is in the log. */
-  whole: number;
-  /** The number of states in which none of the batch is on disk. */
-  gone: number;
-  /** The number of states in which part of the batch is on disk, and recovery truncates it. */
-  torn: number;
-  /** The number of states that keep the previous, synced and acknowledged batch: always all. */
-  earlier: number;
-  batchBytes: number;
-  /** The broker's events from the request to the power cut. */
-  events: Event[];
-}
-
 /** Options of the "resend" experiment. */
 export interface ResendOptions {
   /** Whether the producer has a producer id and sequence numbers. Default: true. */
@@ -289,8 +246,6 @@ export interface EveryCutShape {
 
 /** The options and the result type of each experiment, by name. */
 export interface Experiments {
-  /** Cuts the power during a Produce request, and compares the disk with the producer's view. */
-  "power-cut": { options: PowerCutOptions; shape: PowerCutShape };
   /** Loses requests and acks, retries batches, and reports what ends up in the log. */
   "resend": { options: ResendOptions; shape: ResendShape };
   /** Cuts a log short, then appends a batch and tries to read it back. */

@@ -15,7 +15,6 @@ type experiment struct {
 var experiments = []experiment{
 	{"cut", cutAndAppend},
 	{"every-cut", everyCut},
-	{"power-cut", powerCut},
 	{"resend", playResend},
 }
 

@@ -8,11 +8,11 @@ import (
 )
 
 func TestAnExperimentThatThereIsNotIsRefusedByName(t *testing.T) {
-	for _, name := range []string{"", "powerCut", "PowerCut", "power-cut ", "produce"} {
+	for _, name := range []string{"", "everyCut", "EveryCut", "every-cut ", "produce"} {
 		told, err := Experiment(name, nil)
 		e := ErrorOf(err)
 		if told != nil || e.Code != CodeUsage || !strings.Contains(e.Message, ": use ") ||
-			!strings.Contains(e.Message, "power-cut") {
+			!strings.Contains(e.Message, "every-cut") {
 			t.Errorf("%q: %s, %+v; want usage and the names that there are", name, told, e)
 		}
 	}
@@ -21,7 +21,7 @@ func TestAnExperimentThatThereIsNotIsRefusedByName(t *testing.T) {
 func TestANumberOfAnExperimentIsWrittenAsThoseOfTheDemos(t *testing.T) {
 	for _, c := range []struct{ name, option, good string }{
 		{"cut", "at", "256"}, {"every-cut", "to", "1"}, {"every-cut", "from", "1425"},
-		{"power-cut", "acks", "1"}, {"resend", "segmentBytes", "256"},
+		{"resend", "segmentBytes", "256"},
 	} {
 		for _, text := range []string{c.good, "+" + c.good, "0" + c.good,
 			"-0", c.good + ".0", "0x" + c.good, "1_" + c.good, c.good + "\x00",

@@ -63,6 +63,8 @@ test("without options nothing happens; wrong ones are refused by name", async ()
   for (const [options, field, message] of /** @type {[object, string, RegExp][]} */ ([
     [{ moves: "send,again:2" }, "moves", /^invalid moves "again:2": use send, .* or again:N /],
     [{ segmentBytes: 512 }, "segmentBytes", /^invalid segmentBytes "512": use 0 or 256$/],
+    [{ segmentBytes: 0.5 }, "segmentBytes", /^invalid segmentBytes 0.5: use a safe integer/],
+    [{ moves: null }, "moves", /^moves must be a string, number, BigInt or boolean, got null/],
     [{ idempotent: 2 }, "idempotent", /^invalid idempotent "2": use true or false$/],
     [{ move: "send" }, "move", /^unknown option "move", did you mean moves\?$/],
   ])) {

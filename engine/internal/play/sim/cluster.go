@@ -54,9 +54,8 @@ type Config struct {
 
 	// For the demos and experiments, which have one broker.
 	Demo        broker.Demo
-	Disk        *crashfs.FS // nil is an empty disk
-	IgnoreSyncs bool        // the disk reports success for every sync, and does nothing
-	FS          vfs.FS      // replaces Disk; the node cannot crash then
+	IgnoreSyncs bool   // the disk reports success for every sync, and does nothing
+	FS          vfs.FS // replaces the disk; the node cannot crash then
 }
 
 // Mode is what the machines need from the code that runs a cluster on them.
@@ -114,12 +113,9 @@ func New(cfg Config, mode Mode) *Cluster {
 	c.Emit(nil, event.ClusterCreated{Settings: c.metadata.Settings})
 	for id := range replica.ID(c.metadata.Settings.Replicas) {
 		n := &Node{ID: id, Name: id.String(), cluster: c}
-		switch {
-		case id == 0 && cfg.FS != nil:
+		if id == 0 && cfg.FS != nil {
 			n.fs = cfg.FS
-		case id == 0 && cfg.Disk != nil:
-			n.mount(cfg.Disk)
-		default:
+		} else {
 			n.mount(crashfs.New())
 		}
 		c.nodes = append(c.nodes, n)

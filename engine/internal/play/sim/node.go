@@ -207,9 +207,6 @@ func (n *Node) observe(p *meta.Partition, e trace.Event) {
 }
 
 func (n *Node) crashFor(r *Request) {
-	if r.Faults.BeforeCrash != nil {
-		r.Faults.BeforeCrash(n.disk)
-	}
 	r.Crashed = true
 	r.err = errors.Join(r.err, n.Crash(r.Faults.Keep))
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/trace"
@@ -21,9 +20,6 @@ type Faults struct {
 	// a duplicate skips the write, the power fails before the next stage that it reaches.
 	CrashAfter event.Stage
 	Keep       int64 // for that crash: see Node.Crash
-
-	// BeforeCrash, if set, sees the disk at that moment, with its unsynced changes.
-	BeforeCrash func(*crashfs.FS)
 }
 
 // Request is one Produce request, as both sides see it.
