@@ -19,11 +19,6 @@ import (
 // Numbers past 2^53 - 1 on either side are decimal strings. "story" follows, if the run has one.
 func AppendRun(dst []byte, r *demo.Run) []byte { return demojson.AppendRun(dst, r) }
 
-// AppendValues appends named values as a JSON object, in their order.
-func AppendValues(dst []byte, values []demo.Value) []byte {
-	return jsonenc.Append(dst, demojson.Values(values))
-}
-
 // AppendItems appends the JSON items of klog dump for whatever visit reports to v, separated by
 // commas. The visitor is also an inspect.DetailVisitor.
 func AppendItems(dst []byte, visit func(v inspect.Visitor)) []byte {

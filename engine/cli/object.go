@@ -3,9 +3,9 @@ package cli
 import "kaenlog/engine/internal/text/jsonenc"
 
 // AppendObject appends a JSON object whose members are given as names and values in turn. A value
-// is nil, a bool, an int, an int64, a string, a []string, a [][]string, a []byte that holds JSON,
-// or a [][]byte, which is an array of those. Any other type panics. Integers beyond JavaScript's
-// safe range become decimal strings.
+// is nil, a bool, an int, an int64, a string, a []string, a []byte that holds JSON, or a [][]byte,
+// which is an array of those. Any other type panics. Integers beyond JavaScript's safe range become
+// decimal strings.
 func AppendObject(dst []byte, members ...any) []byte {
 	object := make(jsonenc.Object, len(members))
 	for i, member := range members {
@@ -13,19 +13,13 @@ func AppendObject(dst []byte, members ...any) []byte {
 		case []byte:
 			member = jsonenc.Raw(v)
 		case [][]byte:
-			member = listOf(v, func(item []byte) any { return jsonenc.Raw(item) })
-		case [][]string:
-			member = listOf(v, func(item []string) any { return item })
+			list := make(jsonenc.List, len(v))
+			for j, item := range v {
+				list[j] = jsonenc.Raw(item)
+			}
+			member = list
 		}
 		object[i] = member
 	}
 	return jsonenc.Append(dst, object)
-}
-
-func listOf[T any](items []T, value func(T) any) jsonenc.List {
-	list := make(jsonenc.List, len(items))
-	for i, item := range items {
-		list[i] = value(item)
-	}
-	return list
 }

@@ -57,9 +57,6 @@ func TestADemoEndsAtItsLimitAndTheNextCallWorks_CI(t *testing.T) {
 					!strings.Contains(e.Message, "run the engine in a worker") {
 					t.Fatalf("%s %v with %d of %d steps: %+v, %v", spec.Name, dir, most, need, e, r)
 				}
-				if _, err := a.Draw(spec.Name, given); ErrorOf(err).Code != CodeBudget {
-					t.Fatalf("drawn: %v", err)
-				}
 				a.Limit(need, func() {})
 				if r, err := a.Demo(spec.Name, given); err != nil ||
 					string(r.Text) != golden.Text(spec.GoldenName) {

@@ -9,18 +9,15 @@ import (
 	"strings"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/picture"
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/messages"
+	"kaenlog/scripts/site/picture"
 )
-
-// diagrams lists the pictures that a page may show. A run itself is shown by the player.
-var diagrams = map[string][]string{"produce": {"frame", "batch"}, "dedup": {"marks"}}
 
 // picture renders ":::trace DEMO#NAME": a diagram at its last step, and a sentence for each step.
 func (l *layout) picture(n *markdown.Directive) template.HTML {
 	demoName, name, _ := strings.Cut(n.Arg, "#")
-	g, names := l.demos[demoName], diagrams[demoName]
+	g, names := l.demos[demoName], picture.Names(demoName)
 	if g == nil || name == "" {
 		l.errorf(n, "want :::trace DEMO#NAME with a known demo, found %q", n.Arg)
 		return ""
@@ -80,8 +77,8 @@ func stepSentence(text string, values []demo.Value) template.HTML {
 func (e *edition) checkPictureMessages() {
 	known := map[string][]string{"ui.step": {"step", "steps"}, "ui.controls": {"caption"},
 		"ui.first": nil, "ui.back": nil, "ui.next": nil, "ui.last": nil, "ui.all": nil}
-	for _, names := range diagrams {
-		for _, name := range names {
+	for _, spec := range demo.Specs() {
+		for _, name := range picture.Names(spec.Name) {
 			maps.Copy(known, picture.Words(name))
 		}
 	}

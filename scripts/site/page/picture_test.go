@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/picture"
 	"kaenlog/scripts/site/messages"
+	"kaenlog/scripts/site/picture"
 	"kaenlog/scripts/testtier"
 )
 
@@ -24,7 +24,7 @@ func goldenPictures(t *testing.T, l lang, name string) []*picture.Picture {
 		t.Fatal(err)
 	}
 	var all []*picture.Picture
-	for _, each := range diagrams[name] {
+	for _, each := range picture.Names(name) {
 		p, err := picture.Of(run, each)
 		if err != nil {
 			t.Fatal(err)

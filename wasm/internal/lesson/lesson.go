@@ -99,7 +99,7 @@ func Serve(more map[string]Handler) {
 		return playLine(argument(args, 0), argument(args, 1), monitor)
 	}))
 	klog.Set("experiment", bridge.Func("experiment", func(args []js.Value) (any, error) {
-		return drawn(argument(args, 0), argument(args, 1), api.Experiment)
+		return experiment(argument(args, 0), argument(args, 1))
 	}))
 	demos.Export(klog)
 	for name, handler := range more {
@@ -125,15 +125,13 @@ func runDemo(engine *api.API, name, options js.Value) (any, error) {
 	}), nil
 }
 
-// drawn makes what has a name, with the options given, and returns its JSON, and no bytes.
-func drawn(
-	name, options js.Value, draw func(name string, given []demo.Set) ([]byte, error),
-) (any, error) {
+// experiment runs an experiment with the options given, and returns its JSON, and no bytes.
+func experiment(name, options js.Value) (any, error) {
 	sets, err := named(name, options)
 	if err != nil {
 		return nil, err
 	}
-	json, err := draw(name.String(), sets)
+	json, err := api.Experiment(name.String(), sets)
 	if err != nil {
 		return nil, crossing(err)
 	}

@@ -6,10 +6,10 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/format/layout"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/layout"
 )
 
 // Batches yields the batches in a segment's bytes by position, damaged or not. The last may be the

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/format/layout"
+	"kaenlog/engine/layout"
 )
 
 // drawBatch draws the first batch that was appended: as the producer sent it, with what its

@@ -3,7 +3,7 @@ package picture
 import (
 	"fmt"
 
-	"kaenlog/engine/internal/format/layout"
+	"kaenlog/engine/layout"
 )
 
 // drawFrame draws the frame that section frame takes apart, each byte in the group of who

@@ -8,7 +8,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/picture"
+	"kaenlog/engine/trace"
+	"kaenlog/scripts/site/picture"
 )
 
 const goldenFlags = "acks=1 batches=3 truncate-tail=true"
@@ -189,7 +190,7 @@ func withEvents(run *demo.Run, edit func(events []any) []any) *demo.Run {
 	events = edit(events)
 	copied.Events = copied.Events[:0]
 	for i, e := range events {
-		copied.Events = append(copied.Events, entry(i+1, e))
+		copied.Events = append(copied.Events, trace.Entry{Step: i + 1, Event: e.(trace.Event)})
 	}
 	return &copied
 }

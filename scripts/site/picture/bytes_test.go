@@ -9,8 +9,8 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/demo"
-	"kaenlog/engine/picture"
 	"kaenlog/engine/wire"
+	"kaenlog/scripts/site/picture"
 )
 
 // owners gives the group of each of n bytes, as the picture's tints say, the grid being the one
@@ -306,20 +306,10 @@ func TestThereIsNoPictureOfWhatARunDoesNotHave(t *testing.T) {
 		name string
 		says string
 	}{
-		{do(t, "recovery", ""), "path", `recovery has no picture "path"`},
-		{do(t, "dedup", ""), "rebuild", `dedup has no picture "rebuild"`},
-		{produce(t, ""), "window", `produce has no picture "window"`},
 		{do(t, "recovery", ""), "marks", `recovery has no picture "marks"`},
-		{&demo.Run{Demo: "dedup"}, "window", "no sequence check"},
-		{&demo.Run{Demo: "dedup"}, "verdicts", "no sequence check"},
-		{&demo.Run{Demo: "dedup"}, "marks", "no sequence check"},
-		{&demo.Run{Demo: "recovery"}, "rebuild", "no sequence check"},
-		{&demo.Run{Demo: "recovery"}, "torn-tail", "no file was opened with a torn tail"},
 		{produce(t, ""), "frames", `produce has no picture "frames"`},
-		{produce(t, ""), "torn-tail", "no file was opened with a torn tail"},
 		{produce(t, "acks=9"), "batch", "the first batch was not appended"},
-		{&demo.Run{Demo: "produce"}, "path", "no requests in section offsets"},
-		{&demo.Run{Demo: "produce"}, "acks", "no requests in section acks"},
+		{&demo.Run{Demo: "dedup"}, "marks", "appended no batch"},
 		{&demo.Run{Demo: "produce"}, "frame", "decoding the frame"},
 		{&demo.Run{Demo: "produce"}, "batch", "was not appended"},
 	} {

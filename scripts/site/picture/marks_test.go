@@ -2,16 +2,20 @@ package picture_test
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"testing"
 
-	"kaenlog/engine/batch"
 	"kaenlog/engine/demo"
-	"kaenlog/engine/picture"
 	"kaenlog/engine/trace"
+	"kaenlog/scripts/site/picture"
 )
+
+const dedupGolden = "resend=true"
+
+var dedupFlags = []string{dedupGolden, "", "seq=0..0 resend=true", "seq=0..9", "pid=0",
+	"seq=9998..9999 resend=true", "seq=9999..9999", "seq=1..1 resend=true", "seq=0..9999 resend=true",
+	"seq=3..9000", "seq=5000..5004 resend=true pid=9223372036854775806", "now-ms=0 seq=2..2"}
 
 // publishedOf gives what was published with each append, up to the restart.
 func publishedOf(t *testing.T, run *demo.Run) (bases []int64, all []trace.Published) {
@@ -71,9 +75,7 @@ func checkMarks(t *testing.T, flags string, run *demo.Run) {
 	if want := []string{"first", "published", "open", "read"}; !slices.Equal(words(p), want) {
 		t.Fatalf("%s: steps are %v", flags, words(p))
 	}
-	_, batches := boxesAt(p, 1, "producer")
-	_, later := boxesAt(p, 2, "producer")
-	batches = append(batches, later...)
+	batches := shapes(p, "producer")
 	hw, leo := shapes(p, "kept"), shapes(p, "end-mark")
 	if len(batches) != len(all) || len(leo) != len(all) || len(hw) != len(all)+1 {
 		t.Fatalf("%s: %d batches, %d published, %d and %d marks", flags, len(batches), len(all), len(leo),
@@ -146,155 +148,24 @@ func order(t *testing.T, flags string, p *picture.Picture) {
 	}
 }
 
-func TestTheWindowIsReadBackHeaderByHeader(t *testing.T) {
-	run := do(t, "recovery", "")
-	p := draw(t, run, "rebuild")
-	all, rest := tellingOf(t, run)
-	var written []trace.Written
-	for _, entry := range run.Events {
-		if w, ok := entry.Event.(trace.Written); ok && strings.HasPrefix(w.File, "idem/") {
-			written = append(written, w)
-		}
-	}
-	bytes := written[len(written)-1].Pos + written[len(written)-1].Size
-	scale := func(pos int64) float64 { return 1 + float64(pos)*286/float64(bytes) }
-	_, file := boxesAt(p, 1, "producer")
-	var window []string
-	n := 0
-	for _, o := range all {
-		if o.base < 0 {
-			continue
-		}
-		w, out, word := written[n], "", "read"
-		if window = append(window, o.seq()); len(window) > 5 {
-			out, window, word = window[0], window[1:], "pushed"
-		}
-		step := n + 2
-		if words(p)[step-1] != word || valueOf(t, p.Steps[step-1], "pos") != w.Pos {
-			t.Errorf("step %d is %v, the header is that of byte %d", step, p.Steps[step-1], w.Pos)
-		}
-		holds(t, p, step, window, o.seq(), out)
-		from, to := lineEnd(t, shapes(p, "way")[n])
-		for i, x := range []int{from, to, file[n].X, file[n].X + file[n].W} {
-			pos := []int64{w.Pos, w.Pos + batch.HeaderSize, w.Pos, w.Pos + w.Size}[i]
-			if math.Abs(float64(x)-scale(pos)) > 1 {
-				t.Errorf("byte %d is drawn at %d, to scale it is at %.1f", pos, x, scale(pos))
-			}
-		}
-		n++
-	}
-	var rebuilt trace.WindowRebuilt
-	var again trace.Judged
-	for _, e := range rest {
-		switch e := e.(type) {
-		case trace.WindowRebuilt:
-			rebuilt = e
-		case trace.Judged:
-			again = e
-		}
-	}
-	if n != len(written) || len(p.Steps) != n+3 || again.Verdict != "DUPLICATE" {
-		t.Fatalf("%d steps, %d batches, sent again was %v", len(p.Steps), n, again)
-	}
-	holds(t, p, n+2, rebuilt.Window, "", "")
-	holds(t, p, n+3, again.Window, fmt.Sprintf("%d..%d", again.FirstSeq, again.LastSeq), "")
-	if got := valueOf(t, p.Steps[n+2], "baseOffset"); got != again.BaseOffset {
-		t.Errorf("the old offset is %v, answered was %d", got, again.BaseOffset)
-	}
-}
-
-func TestAWindowThatIsNotWhatWasReadBackIsNoPicture(t *testing.T) {
-	run := do(t, "recovery", "")
-	for story, edit := range map[string]func(e any) any{
-		"another window": func(e any) any {
-			if w, ok := e.(trace.WindowRebuilt); ok {
-				w.Window = append(slices.Clone(w.Window[:4]), "14..15")
-				return w
-			}
-			return e
-		},
-		"a narrower window": func(e any) any {
-			if w, ok := e.(trace.WindowRebuilt); ok {
-				w.Window = w.Window[4:]
-				return w
-			}
-			return e
-		},
-		"none": func(e any) any {
-			if _, ok := e.(trace.WindowRebuilt); ok {
-				return trace.Published{}
-			}
-			return e
-		},
-		"another batch was written": func(e any) any {
-			if j, ok := e.(trace.Judged); ok && j.FirstSeq == 13 && j.Verdict == "APPEND" {
-				j.LastSeq = 13 + 1
-				return j
-			}
-			return e
-		},
-		"a batch came after the restart that is refused": func(e any) any {
-			if j, ok := e.(trace.Judged); ok && j.Verdict == "DUPLICATE" {
-				return trace.Refused{Code: 45}
-			}
-			return e
-		},
-		"a batch came after the restart that is new": func(e any) any {
-			if j, ok := e.(trace.Judged); ok && j.Verdict == "DUPLICATE" {
-				j.Verdict = "APPEND"
-				return j
-			}
-			return e
-		},
-	} {
-		changed := withEvents(run, func(events []any) []any {
-			for i := range events {
-				events[i] = edit(events[i])
-			}
-			return events
-		})
-		if p, err := picture.Of(changed, "rebuild"); err == nil ||
-			!strings.Contains(err.Error(), "rebuilt window") {
-			t.Errorf("%s: %v, %v", story, p, err)
-		}
-	}
-}
-
-func TestABatchThatNobodyJudgedIsNoPictureOfItsSegment(t *testing.T) {
-	run := withEvents(do(t, "recovery", ""), func(events []any) []any {
-		return slices.DeleteFunc(events, func(e any) bool {
-			j, ok := e.(trace.Judged)
-			return ok && j.FirstSeq == 0
-		})
-	})
-	if _, err := picture.Of(run, "rebuild"); err == nil || !strings.Contains(err.Error(), "sequence") {
-		t.Errorf("drawn: %v", err)
-	}
-}
-
-func TestHalfAJudgementIsNoPicture(t *testing.T) {
+func TestHalfAnAppendIsNoPicture(t *testing.T) {
 	run := do(t, "dedup", dedupGolden)
 	without := func(drop func(e any) bool) *demo.Run {
 		return withEvents(run, func(events []any) []any { return slices.DeleteFunc(events, drop) })
 	}
 	for story, changed := range map[string]*demo.Run{
-		"assigned": without(func(e any) bool { _, ok := e.(trace.Assigned); return ok }),
+		"assigned": without(func(e any) bool {
+			a, ok := e.(trace.Assigned)
+			return ok && a.Last == 6
+		}),
 		"published": without(func(e any) bool {
 			p, ok := e.(trace.Published)
 			return ok && p.LogEnd == 7
 		}),
-		"written": without(func(e any) bool { _, ok := e.(trace.Written); return ok }),
 	} {
-		for _, name := range picture.Names("dedup") {
-			_, err := picture.Of(changed, name)
-			if err == nil || !strings.Contains(err.Error(), "incomplete sequence check") {
-				t.Errorf("%s: without %s: %v", name, story, err)
-			}
+		_, err := picture.Of(changed, "marks")
+		if err == nil || !strings.Contains(err.Error(), "differ in number") {
+			t.Errorf("without %s: %v", story, err)
 		}
-	}
-	appends := withEvents(run, func(events []any) []any { return events[:44] })
-	_, err := picture.Of(appends, "verdicts")
-	if err == nil || !strings.Contains(err.Error(), "no duplicate") {
-		t.Errorf("verdicts of appends alone: %v", err)
 	}
 }

@@ -3,7 +3,7 @@ package picture
 import (
 	"fmt"
 
-	"kaenlog/engine/internal/format/layout"
+	"kaenlog/engine/layout"
 )
 
 // Where bytes have what, in pixels: eight a row, each a cell, their position before them.
@@ -149,6 +149,3 @@ var groups = [...]struct{ class, name string }{
 	{"framing", "framing"}, {"broker", "broker"}, {"producer", "producer"}, {"crc", "CRC"},
 	{"time", "time"}, {"counts", "counts"}, {"payload", "payload"},
 }
-
-// stampedBytes are those of a batch that the broker writes over: base offset and leader epoch.
-const stampedBytes = 8 + 4

@@ -51,8 +51,6 @@ func (c *canvas) path(class, form string, numbers ...int) *Shape {
 }
 
 // data adds to a path's data, spelled as briefly as it can be read: form's # are the numbers.
-// It takes no values of many types: boxing each number would be a third of this package in the
-// page's program.
 func data(d, form string, numbers ...int) string {
 	for i := range len(form) {
 		if form[i] != '#' {
@@ -68,19 +66,4 @@ func data(d, form string, numbers ...int) string {
 	return d
 }
 
-// hatched adds a block of what was cut or is lost: an outline with lines at 45 degrees.
-// more are more of its roles, each with a space before it.
-func (c *canvas) hatched(more string, x, y, w, h int) {
-	const gap = 5
-	lines := ""
-	for at := gap; at < w+h; at += gap {
-		// From the left or lower edge up to the upper or right one.
-		x0, y0 := max(0, at-h), min(h, at)
-		x1, y1 := min(w, at), max(0, at-w)
-		lines = data(lines, "M##L##", x+x0, y+y0, x+x1, y+y1)
-	}
-	c.path("hatch"+more, lines)
-	c.rect("lost"+more, x, y, w, h)
-}
-
-func itoa[N int | int16 | int32 | int64](n N) string { return strconv.FormatInt(int64(n), 10) }
+func itoa[N int | int64](n N) string { return strconv.FormatInt(int64(n), 10) }

@@ -7,18 +7,17 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/picture"
+	"kaenlog/scripts/site/picture"
 )
 
 var manyFlags = []string{goldenFlags, "", "acks=0", "acks=-1 batches=2 truncate-tail=true",
 	"batches=64 truncate-tail=true", "batches=1 now-ms=4611686018427387904 truncate-tail=true"}
 
-// manyRuns gives runs of every demo, with flags of many kinds.
+// manyRuns gives runs of the demos that have pictures, with flags of many kinds.
 func manyRuns(t *testing.T) map[string]*demo.Run {
 	t.Helper()
 	runs := map[string]*demo.Run{}
-	for name, flags := range map[string][]string{"produce": manyFlags, "dedup": dedupFlags,
-		"recovery": {"", "now-ms=0"}} {
+	for name, flags := range map[string][]string{"produce": manyFlags, "dedup": dedupFlags} {
 		for _, f := range flags {
 			runs[name+" "+f] = do(t, name, f)
 		}
@@ -29,21 +28,12 @@ func manyRuns(t *testing.T) map[string]*demo.Run {
 func TestTheSameRunGivesTheSamePictures(t *testing.T) {
 	for flags, run := range manyRuns(t) {
 		before := *run
-		a, err := picture.All(run)
-		if err != nil {
-			t.Fatal(err)
-		}
-		name, set, _ := strings.Cut(flags, " ")
-		b, _ := picture.All(do(t, name, set))
-		if !reflect.DeepEqual(a, b) || !reflect.DeepEqual(*run, before) {
-			t.Errorf("%s: two runs have two pictures, or drawing changed one", flags)
-		}
-		names := picture.Names(run.Demo)
-		if run.Demo == "produce" && !strings.Contains(flags, "truncate") {
-			names = names[:len(names)-1]
-		}
-		if len(a) != len(names) {
-			t.Errorf("%s: %d pictures", flags, len(a))
+		demoName, set, _ := strings.Cut(flags, " ")
+		again := do(t, demoName, set)
+		for _, name := range picture.Names(run.Demo) {
+			if !sameAs(draw(t, run, name), draw(t, again, name)) || !reflect.DeepEqual(*run, before) {
+				t.Errorf("%s: two runs have two pictures %s, or drawing changed one", flags, name)
+			}
 		}
 	}
 }
@@ -56,7 +46,7 @@ func TestWordsAreThoseOfTheStepsAndNoOthers(t *testing.T) {
 		for _, name := range picture.Names(run.Demo) {
 			p, err := picture.Of(run, name)
 			if err != nil {
-				continue // acks 3 has no batch, some have no torn tail
+				continue // acks 3 has no batch
 			}
 			known := picture.Words(name)
 			for _, s := range p.Steps {
@@ -90,8 +80,7 @@ func TestWordsAreThoseOfTheStepsAndNoOthers(t *testing.T) {
 // textBox is about what a text takes, by letters of 12 px.
 func textBox(s picture.Shape) box {
 	letter := 65
-	if strings.Contains(s.Class, "mono") || strings.Contains(s.Class, "pos") ||
-		strings.Contains(s.Class, "hex") {
+	if strings.Contains(s.Class, "pos") || strings.Contains(s.Class, "hex") {
 		letter = 73
 	}
 	w := len([]rune(s.Text)) * letter / 10
@@ -99,11 +88,8 @@ func textBox(s picture.Shape) box {
 		w = s.W
 	}
 	x := s.X
-	switch {
-	case slices.Contains(strings.Fields(s.Class), "end"):
+	if slices.Contains(strings.Fields(s.Class), "end") {
 		x -= w
-	case slices.Contains(strings.Fields(s.Class), "mid"):
-		x -= w / 2
 	}
 	return box{x, s.Y - 9, w, 12}
 }
@@ -146,9 +132,7 @@ func inFrame(t *testing.T, flags string, p *picture.Picture, step int, frame box
 		if s.Kind == picture.Path || !s.At(step) {
 			continue
 		}
-		// The torn file's bytes are to scale, down to less than a pixel a batch.
-		if s.Kind == picture.Text && s.Text == "" ||
-			s.Kind == picture.Rect && s.W <= 0 && p.Name != "torn-tail" {
+		if s.Kind == picture.Text && s.Text == "" || s.Kind == picture.Rect && s.W <= 0 {
 			t.Errorf("%s: %s, step %d: %s is empty: %v", flags, p.Name, step, s.Class, s)
 		}
 		if s.Kind == picture.Text {
