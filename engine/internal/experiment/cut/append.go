@@ -55,9 +55,6 @@ const (
 	NoBatch    Obstacle = "no-batch"  // a length or a magic that no batch has
 )
 
-// Obstacles gives all kinds.
-func Obstacles() []Obstacle { return []Obstacle{TooShort, OtherCRC, NoBatch} }
-
 // Append cuts the damaged log, opens what is left, cuts off its torn tail or not, has one batch
 // appended, and reads everything back.
 //

@@ -1,13 +1,10 @@
-package api
+package experiment
 
 import (
-	"bytes"
-	"encoding/json"
 	"reflect"
 	"testing"
 
-	"kaenlog/engine/demo"
-	"kaenlog/engine/resend"
+	"kaenlog/engine/internal/experiment/resend"
 )
 
 // resendShape is what the JSON of a story is read into.
@@ -33,21 +30,10 @@ type resendShape struct {
 	Batches []resend.Batch
 }
 
-func resendWith(t *testing.T, given ...demo.Set) resendShape {
+func resendWith(t *testing.T, options ...string) resendShape {
 	t.Helper()
-	told, err := Experiment("resend", given)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if bytes.ContainsRune(told, '\n') {
-		t.Errorf("%s is not on one line", told)
-	}
-	read := json.NewDecoder(bytes.NewReader(told))
-	read.DisallowUnknownFields()
 	var s resendShape
-	if err := read.Decode(&s); err != nil {
-		t.Fatalf("%s: %v", told, err)
-	}
+	runInto(t, &s, "resend", options...)
 	return s
 }
 
@@ -59,8 +45,7 @@ func TestAStoryIsToldAsTheEngineFoundIt(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := resendWith(t, demo.Set{Name: "idempotent", Text: idempotent},
-			demo.Set{Name: "segmentBytes", Text: "256"}, demo.Set{Name: "moves", Text: moves})
+		got := resendWith(t, "idempotent="+idempotent, "segmentBytes=256", "moves="+moves)
 		if got.Idempotent != story.Idempotent || got.SegmentBytes != 256 ||
 			!reflect.DeepEqual(got.Batches, story.Batches) || len(got.Steps) != len(story.Steps) {
 			t.Fatalf("%+v, want %+v", got, *story)
@@ -90,29 +75,8 @@ func TestAStoryWithoutOptionsIsEmptyAndIdempotent(t *testing.T) {
 		got.Batches == nil || len(got.Batches) != 0 {
 		t.Errorf("%+v", got)
 	}
-	last := resendWith(t, demo.Set{Name: "segmentBytes", Text: "256"},
-		demo.Set{Name: "segmentBytes", Text: "0"}, demo.Set{Name: "moves", Text: "send"})
+	last := resendWith(t, "segmentBytes=256", "segmentBytes=0", "moves=send")
 	if last.SegmentBytes != 0 || len(last.Steps) != 1 {
 		t.Errorf("given twice: %+v", last)
-	}
-}
-
-func TestBadOptionsOfAStorySayWhich(t *testing.T) {
-	const moves = "send, lose-request, lose-ack, restart, or again:N to resend batch N"
-	for _, c := range []struct{ name, text, field, message string }{
-		{"idempotent", "2", "idempotent", `invalid idempotent "2": use true or false`},
-		{"segmentBytes", "257", "segmentBytes", `invalid segmentBytes "257": use 0 or 256`},
-		{"segmentBytes", "", "segmentBytes", `invalid segmentBytes "": use 0 or 256`},
-		{"moves", "sent", "moves", `invalid moves "sent": use ` + moves},
-		{"moves", "again:1", "moves", `invalid moves "again:1": use ` + moves},
-		{"move", "send", "move", `unknown option "move", did you mean moves?`},
-		{"pid", "1", "pid", `unknown option "pid": use idempotent, segmentBytes, moves`},
-	} {
-		told, err := Experiment("resend", []demo.Set{{Name: c.name, Text: c.text}})
-		e := ErrorOf(err)
-		if told != nil || e == nil || e.Name != ErrorName || e.Code != CodeInvalidOption ||
-			e.Field != c.field || e.Message != c.message {
-			t.Errorf("%s %q: %s %+v, want %s", c.name, c.text, told, e, c.message)
-		}
 	}
 }

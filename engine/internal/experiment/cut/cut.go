@@ -1,6 +1,3 @@
-// Package cut is frozen: it keeps working, but new code should not use it.
-// Write a new experiment as a script for package scenario.
-//
 // Package cut cuts the recovery demo's torn log at any of its bytes and lets the engine have what
 // is left of the file: every cut recovered, or one cut and a batch appended behind it, with the
 // torn tail cut off before or not.
@@ -38,19 +35,6 @@ var (
 func Size() (int64, error) {
 	made.Do(func() { log, next, errMade = demo.TornLog() })
 	return int64(len(log)), errMade
-}
-
-// ParseLength reads a length of the damaged log; field is the option that it is given as.
-//
-// Errors: *demo.FlagError; the engine's own.
-//
-// Deprecated: use strconv.ParseInt. Append and Every check the range.
-func ParseLength(field, text string) (int64, error) {
-	n, ok := demo.Int(text)
-	if !ok {
-		n = -1
-	}
-	return n, check(field, text, n, 0)
 }
 
 // check refuses a length that is below the least one, or above the log's.

@@ -82,7 +82,7 @@ func TestRandomStoriesGoAsALittleModelSays_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for seed := range int64(300) {
 		r := rand.New(rand.NewSource(seed))
-		s := Setup{Idempotent: r.Intn(4) > 0, SegmentBytes: int64(r.Intn(2)) * SmallSegmentBytes}
+		s := Setup{Idempotent: r.Intn(4) > 0, SegmentBytes: int64(r.Intn(2)) * smallSegmentBytes}
 		m := model{idempotent: s.Idempotent, small: s.SegmentBytes > 0}
 		var want []string
 		for range r.Intn(MaxMoves + 1) {
@@ -179,7 +179,7 @@ func TestALogThatIsNotWhatWasSentIsNoticed(t *testing.T) {
 }
 
 func TestSegmentsAreThoseOfTheLog(t *testing.T) {
-	tk, err := newPlayer(Setup{SegmentBytes: SmallSegmentBytes,
+	tk, err := newPlayer(Setup{SegmentBytes: smallSegmentBytes,
 		Moves: "send,restart,lose-ack,send,restart"})
 	if err != nil {
 		t.Fatal(err)

@@ -1,17 +1,25 @@
-package api
+package experiment
 
 import (
 	"strconv"
 
-	"kaenlog/engine/cli"
-	"kaenlog/engine/cut"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/experiment/cut"
+	"kaenlog/engine/internal/text/jsonenc"
 )
 
 // lengthFlag returns an option that is a length of the torn log, which has size bytes.
 func lengthFlag(name string, byDefault, size int64) demo.Flag {
 	return demo.Flag{Name: name, JSON: name, Default: strconv.FormatInt(byDefault, 10), Max: size,
 		Use: "a whole number of bytes from 0 to " + strconv.FormatInt(size, 10)}
+}
+
+func cutSpec() (demo.Spec, error) {
+	size, err := cut.Size()
+	return demo.Spec{Flags: []demo.Flag{
+		lengthFlag("at", size, size),
+		{Name: "truncate", JSON: "truncate", Kind: demo.KindBool, Default: "true"},
+	}}, err
 }
 
 // cutAndAppend cuts the recovery demo's torn log, opens what is left, cuts off its torn tail or
@@ -25,32 +33,28 @@ func lengthFlag(name string, byDefault, size int64) demo.Flag {
 //
 // Options are "at", the bytes that are left (all when it is absent), and "truncate" (true or
 // false; true).
-//
-// Errors: *Error with code invalid-option, and with code failed when the engine fails.
-func cutAndAppend(given []demo.Set) ([]byte, error) {
-	size, err := cut.Size()
-	spec := demo.Spec{Flags: []demo.Flag{lengthFlag("at", size, size),
-		{Name: "truncate", JSON: "truncate", Kind: demo.KindBool, Default: "true"}}}
-	var v demo.Values
-	var a *cut.Appended
-	if err == nil {
-		v, err = spec.Read(given)
-	}
-	if err == nil {
-		a, err = cut.Append(v.Int("at"), v.Bool("truncate"))
-	}
+func cutAndAppend(v demo.Values) ([]byte, error) {
+	a, err := cut.Append(v.Int("at"), v.Bool("truncate"))
 	if err != nil {
-		return nil, errorOf(spec, err)
+		return nil, err
 	}
-	return cli.AppendObject(nil, "truncate", a.Truncate, "codeName", a.Code.String(),
+	return jsonenc.Append(nil, jsonenc.Object{"truncate", a.Truncate, "codeName", a.Code.String(),
 		"refusal", a.Reason, "blind", a.Blind, "obstacle", string(a.Obstacle), "reason", a.StopsBy,
 		"found", a.Found, "at", a.Cut, "logEnd", a.LogEnd, "torn", a.Torn, "code", int(a.Code),
 		"fileSize", a.FileSize, "stop", a.Stop, "appended", batchJSON(a.New),
-		"read", encodeEach(a.Read, batchJSON)), nil
+		"read", arrayOf(a.Read, batchJSON)}), nil
 }
 
-func batchJSON(b cut.Batch) []byte {
-	return cli.AppendObject(nil, "pos", b.Pos, "size", b.Size, "base", b.Base, "last", b.Last)
+func batchJSON(b cut.Batch) jsonenc.Object {
+	return jsonenc.Object{"pos", b.Pos, "size", b.Size, "base", b.Base, "last", b.Last}
+}
+
+func everyCutSpec() (demo.Spec, error) {
+	size, err := cut.Size()
+	return demo.Spec{Flags: []demo.Flag{
+		lengthFlag("from", 0, size),
+		lengthFlag("to", size, size),
+	}}, err
 }
 
 // everyCut recovers the recovery demo's torn log from each of some lengths, as JSON on one line:
@@ -61,26 +65,15 @@ func batchJSON(b cut.Batch) []byte {
 //
 // The last offset is -1 where no batch is whole. Options are "from" (0 when it is absent) and
 // "to" (the log's length), both in bytes.
-//
-// Errors: *Error with code invalid-option, and with code failed when the engine fails.
-func everyCut(given []demo.Set) ([]byte, error) {
-	size, err := cut.Size()
-	spec := demo.Spec{Flags: []demo.Flag{lengthFlag("from", 0, size), lengthFlag("to", size, size)}}
-	var v demo.Values
-	if err == nil {
-		v, err = spec.Read(given)
-	}
+func everyCut(v demo.Values) ([]byte, error) {
 	from, to := v.Int("from"), v.Int("to")
-	var all []cut.Outcome
-	if err == nil {
-		all, err = cut.Every(from, to)
-	}
+	all, err := cut.Every(from, to)
 	if err != nil {
-		return nil, errorOf(spec, err)
+		return nil, err
 	}
-	outcomes := encodeEach(all, func(o cut.Outcome) []byte {
-		return cli.AppendObject(nil, "length", o.Length, "kept", o.Kept, "batches", o.Batches,
-			"logEnd", o.LogEnd, "last", o.Last)
+	outcomes := arrayOf(all, func(o cut.Outcome) jsonenc.Object {
+		return jsonenc.Object{"length", o.Length, "kept", o.Kept, "batches", o.Batches,
+			"logEnd", o.LogEnd, "last", o.Last}
 	})
-	return cli.AppendObject(nil, "from", from, "to", to, "outcomes", outcomes), nil
+	return jsonenc.Append(nil, jsonenc.Object{"from", from, "to", to, "outcomes", outcomes}), nil
 }

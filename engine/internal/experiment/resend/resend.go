@@ -1,6 +1,3 @@
-// Package resend is frozen: it keeps working, but new code should not use it.
-// Write a new experiment as a script for package scenario.
-//
 // Package resend loses requests and answers between a producer and a broker, lets the producer
 // send again, and tells what each side has after every move.
 //
@@ -20,7 +17,6 @@ package resend
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
 	"kaenlog/engine/batch"
@@ -29,11 +25,8 @@ import (
 	"kaenlog/engine/internal/text/option"
 )
 
-// Limits of a setup.
-const (
-	MaxMoves          = 64
-	SmallSegmentBytes = 256 // each batch of the story gets a segment of its own
-)
+// MaxMoves is the most moves that a setup may have.
+const MaxMoves = 64
 
 // The producer's id, where it has one; its epoch is 0.
 const ProducerID = sim.FirstProducerID
@@ -58,7 +51,7 @@ func (k Kind) String() string { return kinds[k] }
 // Setup is a story to be played.
 type Setup struct {
 	Idempotent   bool   // the producer has an id and numbers its records
-	SegmentBytes int64  // 0, which is Kafka's default, or SmallSegmentBytes
+	SegmentBytes int64  // 0 is Kafka's default
 	Moves        string // with commas between them
 }
 
@@ -108,16 +101,13 @@ type Story struct {
 
 const movesAllowed = "send, lose-request, lose-ack, restart, or again:N to resend batch N"
 
-// refuse says what of a setup there is not, and what there is.
-func refuse(field, found, allowed string) error {
-	return &demo.FlagError{Field: field, JSON: field, Found: found, Allowed: allowed}
+// refuse returns the error for invalid moves.
+func refuse(found, allowed string) error {
+	return &demo.FlagError{Field: "moves", JSON: "moves", Found: found, Allowed: allowed}
 }
 
 // steps gives the setup's moves as steps of which nothing else is known.
 func (s *Setup) steps() (steps []Step, err error) {
-	if s.SegmentBytes != 0 && s.SegmentBytes != SmallSegmentBytes {
-		return nil, refuse("segmentBytes", strconv.FormatInt(s.SegmentBytes, 10), "0 or 256")
-	}
 	if option.Fold(s.Moves) == "" {
 		return nil, nil
 	}
@@ -131,10 +121,10 @@ func (s *Setup) steps() (steps []Step, err error) {
 			sent++
 		}
 		if !known || numbered != (k == Again) || numbered && (!isNumber || n < 1 || n > sent) {
-			return nil, refuse("moves", word, movesAllowed)
+			return nil, refuse(word, movesAllowed)
 		}
 		if len(steps) == MaxMoves {
-			return nil, refuse("moves", s.Moves, "at most 64 moves")
+			return nil, refuse(s.Moves, "at most 64 moves")
 		}
 		steps = append(steps, Step{Kind: k, Batch: int(n), FirstSeq: batch.NoSequence,
 			LastSeq: batch.NoSequence, Base: -1})

@@ -180,7 +180,7 @@ func TestABatchBehindEveryCutIsFoundUnlessItStandsBehindGarbage_CI(t *testing.T)
 			}
 		}
 	}
-	for _, kind := range append(Obstacles(), NoObstacle) {
+	for _, kind := range []Obstacle{NoObstacle, TooShort, OtherCRC, NoBatch} {
 		if kinds[kind] == 0 {
 			t.Errorf("no cut leads to %q: %v", kind, kinds)
 		}
@@ -225,10 +225,6 @@ func TestLengthsThatThereAreNotAreRefused(t *testing.T) {
 			`to is 699, allowed is a whole number of bytes from 700 to 1425`},
 		{func() error { _, err := Every(700, 1426); return err },
 			`to is 1426, allowed is a whole number of bytes from 700 to 1425`},
-		{func() error { _, err := ParseLength("at", "1426"); return err },
-			`at is 1426, allowed is a whole number of bytes from 0 to 1425`},
-		{func() error { _, err := ParseLength("at", "7x"); return err },
-			`at is 7x, allowed is a whole number of bytes from 0 to 1425`},
 		{func() error { _, err := Append(-1, true); return err },
 			`at is -1, allowed is a whole number of bytes from 0 to 1425`},
 		{func() error { _, err := Append(1426, false); return err },

@@ -11,6 +11,9 @@ import (
 	"kaenlog/engine/demo"
 )
 
+// smallSegmentBytes gives each batch of a story a segment of its own.
+const smallSegmentBytes = 256
+
 // play runs a story.
 func play(t *testing.T, idempotent bool, segmentBytes int64, moves string) *Story {
 	t.Helper()
@@ -124,7 +127,7 @@ func told(s Step) string {
 }
 
 func TestBatchesHaveTheSizesAndSegmentsThatTheLessonsName(t *testing.T) {
-	for segmentBytes, segments := range map[int64]int{0: 1, SmallSegmentBytes: 3} {
+	for segmentBytes, segments := range map[int64]int{0: 1, smallSegmentBytes: 3} {
 		s := play(t, true, segmentBytes, "send,send,send")
 		for i, want := range []int64{213, 137, 213} {
 			if s.Batches[i].Bytes != want {
@@ -146,8 +149,8 @@ func TestTheSameBatchAgainIsTheSameBytesInAnotherRequest(t *testing.T) {
 
 func TestTheSameStoryIsTheSameEveryTime(t *testing.T) {
 	const moves = "send,lose-ack,again:2,lose-request,send,again:3,restart,again:1"
-	first := play(t, true, SmallSegmentBytes, moves)
-	if again := play(t, true, SmallSegmentBytes, moves); !reflect.DeepEqual(first, again) {
+	first := play(t, true, smallSegmentBytes, moves)
+	if again := play(t, true, smallSegmentBytes, moves); !reflect.DeepEqual(first, again) {
 		t.Errorf("%+v, then %+v", *first, *again)
 	}
 }
@@ -191,26 +194,24 @@ func TestWhatIsNoSetupIsRefused(t *testing.T) {
 	const allowed = ": use " + movesAllowed
 	tooMany := "send" + strings.Repeat(",send", MaxMoves)
 	for _, c := range []struct {
-		segmentBytes int64
-		moves, want  string
+		moves, want string
 	}{
-		{1, "", `invalid --segmentBytes "1": use 0 or 256`},
-		{0, "again:1", `invalid --moves "again:1"` + allowed},
-		{0, "send,again:2,send", `invalid --moves "again:2"` + allowed},
-		{0, "send,again:0", `invalid --moves "again:0"` + allowed},
-		{0, "send,again:-1", `invalid --moves "again:-1"` + allowed},
-		{0, "send,again:+1", `invalid --moves "again:+1"` + allowed},
-		{0, "send,again:01", `invalid --moves "again:01"` + allowed},
-		{0, "send,again:4294967297", `invalid --moves "again:4294967297"` + allowed},
-		{0, "send,again", `invalid --moves "again"` + allowed},
-		{0, "send:1", `invalid --moves "send:1"` + allowed},
-		{0, "send:", `invalid --moves "send:"` + allowed},
-		{0, "restart:1", `invalid --moves "restart:1"` + allowed},
-		{0, "send,", `invalid --moves ""` + allowed},
-		{0, "send,,send", `invalid --moves ""` + allowed},
-		{0, tooMany, `invalid --moves "` + tooMany[:60] + `"…: use at most 64 moves`},
+		{"again:1", `invalid --moves "again:1"` + allowed},
+		{"send,again:2,send", `invalid --moves "again:2"` + allowed},
+		{"send,again:0", `invalid --moves "again:0"` + allowed},
+		{"send,again:-1", `invalid --moves "again:-1"` + allowed},
+		{"send,again:+1", `invalid --moves "again:+1"` + allowed},
+		{"send,again:01", `invalid --moves "again:01"` + allowed},
+		{"send,again:4294967297", `invalid --moves "again:4294967297"` + allowed},
+		{"send,again", `invalid --moves "again"` + allowed},
+		{"send:1", `invalid --moves "send:1"` + allowed},
+		{"send:", `invalid --moves "send:"` + allowed},
+		{"restart:1", `invalid --moves "restart:1"` + allowed},
+		{"send,", `invalid --moves ""` + allowed},
+		{"send,,send", `invalid --moves ""` + allowed},
+		{tooMany, `invalid --moves "` + tooMany[:60] + `"…: use at most 64 moves`},
 	} {
-		s, err := Run(Setup{true, c.segmentBytes, c.moves})
+		s, err := Run(Setup{true, 0, c.moves})
 		if bad := (*demo.FlagError)(nil); !errors.As(err, &bad) || bad.JSON != bad.Field ||
 			err.Error() != c.want || s != nil {
 			t.Errorf("%+v: %v, %v", c, s, err)
