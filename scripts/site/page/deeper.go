@@ -11,18 +11,9 @@ import (
 // deeper handles ":::deeper": the lesson ends here, and the sections that follow are optional.
 func (l *layout) deeper(n *markdown.Directive) {
 	l.addID(n, "going-deeper")
-	next := n.NextSibling()
-	for isAnchor(next) {
-		next = next.NextSibling()
-	}
-	if h, ok := next.(*ast.Heading); !ok || h.Level != 2 {
+	if h, ok := n.NextSibling().(*ast.Heading); !ok || h.Level != 2 {
 		l.errorf(n, ":::deeper must come right before an h2")
 	}
-}
-
-func isAnchor(n ast.Node) bool {
-	d, ok := n.(*markdown.Directive)
-	return ok && d.Name == "anchor"
 }
 
 // MainParts returns the parts before ":::deeper".

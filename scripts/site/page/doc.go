@@ -55,7 +55,6 @@
 //	:::deeper                   the end of a lesson: the sections after it fold (deeper.go)
 //	:::subject NAME             before an h2: begins a group in the table of contents, whose
 //	                            title is the message page.subject.NAME
-//	:::anchor ID…               link targets, attached to the next block or else the last
 //	{{demo:section.line.value}} a value of the golden run; line[2] is the third line with that
 //	                            id, and ",id" after the value omits thousands separators
 //	{{embed:size FILE}}         a fact about the element's files; also in code blocks

@@ -108,8 +108,8 @@ func TestGoldenOutputThatDoesNotHoldIsRefused_CI(t *testing.T) {
 		{"a chapter that repeats a section",
 			both("lesson", ":::golden recovery#restart", ":::golden recovery#torn-tail"),
 			thLesson, ":::golden recovery#torn-tail\n\n:::play", "duplicate id"},
-		{"a chapter whose section is only an anchor",
-			both("lesson", ":::golden recovery#restart", ":::anchor recovery-restart"),
+		{"a chapter whose section is only a heading with its id",
+			both("lesson", ":::golden recovery#restart", "### Restart {#recovery-restart}"),
 			thLesson, "golden:", `section "restart" of recovery is not on this page`},
 	})
 }

@@ -10,7 +10,6 @@ import (
 
 	"kaenlog/scripts/site/highlight"
 	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/source"
 )
 
 // layout arranges a document's top-level blocks into parts.
@@ -18,7 +17,6 @@ type layout struct {
 	*document
 	blocks  []block
 	section *section       // nil before the first h2
-	anchors template.HTML  // waiting for the next block
 	count   map[string]int // of each directive so far
 	strip   template.HTML  // under the title, if the page has a whole demo
 }
@@ -28,7 +26,6 @@ func (d *document) layOut() {
 	for _, n := range markdown.Children(d.root) {
 		l.block(n)
 	}
-	l.blocks[len(l.blocks)-1].html += l.anchors
 	l.blocks[0].html = d.crumb() + l.blocks[0].html + l.strip + d.startLink()
 	d.Parts = arrange(l.blocks)
 	if len(d.citations) > 0 && l.count["references"] == 0 {
@@ -162,14 +159,12 @@ func (l *layout) proseDirective(n *markdown.Directive) {
 		l.deeper(n)
 	case "subject":
 		l.subject(n)
-	case "anchor":
-		l.anchor(n)
 	case "":
 		l.errorf(n, "::: has nothing to close")
 	default:
 		l.errorf(n, "unknown directive %q: use golden, playground, guide, exercise, inspector, "+
 			"audit, key, trace, http, quiz, predict, note, references, glossary, script, element, "+
-			"code, setup, subject or anchor", ":::"+n.Name)
+			"code, setup or subject", ":::"+n.Name)
 	}
 }
 
@@ -188,7 +183,6 @@ func (l *layout) add(n ast.Node, b block) {
 	if b.kind != prose && (len(l.blocks) == 0 || l.blocks[0].level != 1) {
 		l.errorf(n, "an exhibit must come after the h1")
 	}
-	b.html, l.anchors = l.anchors+b.html, ""
 	l.blocks = append(l.blocks, b)
 }
 
@@ -199,17 +193,6 @@ func (l *layout) playerLayout() string {
 		return "card"
 	}
 	return "pinned"
-}
-
-func (l *layout) anchor(n *markdown.Directive) {
-	if n.Arg == "" {
-		l.errorf(n, "want :::anchor ID [ID...]")
-	}
-	for _, id := range strings.Fields(n.Arg) {
-		source.CheckID(l.pos(n), id, l.errs)
-		l.addID(n, id)
-		l.anchors += `<span id="` + escape(id) + `"></span>`
-	}
 }
 
 // subject begins a group in the table of contents, with the h2 that follows.

@@ -125,10 +125,6 @@ func TestBadPlaygroundsAreRefused_CI(t *testing.T) {
 		{"an unknown command", in(presets, "send roll", "send rol"), presets, `"commands"`, "rol"},
 		{"a wrong solution", in(presets, `"send rice"`, `"roll"`), presets, `"goal"`,
 			"the solution does not reach the goal"},
-		{"an anchor without ids", beforeIt(playground, ":::anchor"), enLesson, ":::anchor",
-			"want :::anchor ID"},
-		{"an anchor with an id in use", beforeIt(playground, ":::anchor tail"), enLesson, ":::anchor",
-			`duplicate id "tail"`},
 	})
 }
 
@@ -144,15 +140,11 @@ func renderBody(t *testing.T, body string, medium Medium) string {
 	return main
 }
 
-func TestAnchorsDoNotStartAPart(t *testing.T) {
-	page := renderBody(t, ":::anchor a b\n\nOne [link](#d).\n\n:::playground retry wide\n\n"+
-		":::anchor c\n\n:::playground lost-ack\n\n:::anchor d\n\n## Two {#two}\n\n"+
-		":::playground free\n\n:::anchor e\n", Site)
-	wants(t, page, `class="part has-title has-heading has-player wide"`,
-		`<span id="a"></span><span id="b"></span><p>One`, `<div class="exhibits">`,
-		`data-layout="window"`, "<span id=\"c\"></span>\n<klog-playground",
-		`class="part has-heading asks has-player"`, `<span id="d"></span><h2`,
-		"</klog-playground>\n<span id=\"e\"></span></div>")
+func TestEachPlayerStartsAPart(t *testing.T) {
+	page := renderBody(t, "One.\n\n:::playground retry wide\n\n:::playground lost-ack\n\n"+
+		"## Two {#two}\n\n:::playground free\n", Site)
+	wants(t, page, `class="part has-title has-heading has-player wide"`, `<p>One`,
+		`<div class="exhibits">`, `data-layout="window"`, `class="part has-heading asks has-player"`)
 	if n := strings.Count(page, `<div class="part `); n != 3 {
 		t.Errorf("%d parts, want one for each player", n)
 	}
