@@ -6,6 +6,7 @@ import "./demo-classic.js";
 
 import shellStyles from "../ui/css/shell.css";
 import { render } from "../ui/dom.js";
+import { linkedExample } from "../ui/saved/migrations.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
 import { hasSavedWork, showFileButtons } from "./frame-files.js";
 import { incidentChildrenOf } from "./frame-incident.js";
@@ -25,6 +26,8 @@ const footerRoot = footer.attachShadow({ mode: "open" });
 
 function update() {
   const given = new URLSearchParams(location.hash.slice(1));
+  const preset = given.get("preset") ?? "";
+  if (preset) given.set("preset", linkedExample(preset));
   const isPlayground = OF_PLAYGROUND.some((name) => given.has(name));
   const [tag, { observedAttributes }] = isPlayground
     ? ["klog-playground", KlogPlaygroundElement] : ["klog-demo", KlogDemoElement];
@@ -35,7 +38,7 @@ function update() {
     if (value === null) element.removeAttribute(name);
     else element.setAttribute(name, value);
   }
-  const isExercise = given.has("goal") || /^exercise-/.test(given.get("preset") ?? "");
+  const isExercise = given.has("goal") || /^exercise-/.test(preset);
   // Saved work is judged as the frame opens, so that the page around it gets the result.
   if (isExercise && !given.has("loading") && hasSavedWork()) {
     element.setAttribute("loading", "eager");

@@ -4,6 +4,8 @@
 import { commandsOf, controlNames, isSwitch } from "../ui/control-table.js";
 import { translator } from "../ui/i18n.js";
 import { Playground } from "../ui/playground/playground.js";
+import { addressOf } from "../ui/saved/element-work.js";
+import { adoptExampleWork } from "../ui/saved/former-examples.js";
 import { namesIn } from "../ui/source/lesson.js";
 import { readSource } from "../ui/source/source.js";
 import { SWEEPS } from "../ui/sweeps/sweeps.js";
@@ -70,6 +72,8 @@ export async function embeddedPlayground(context, call) {
   const fault = markupFault(context.host);
   const file = context.host.getAttribute("src");
   const source = await readSource(context, call);
+  const preset = context.host.getAttribute("preset") ?? "";
+  adoptExampleWork(addressOf(context.host, context.course), source, preset);
   return new Playground(context, source, ({ answer, script }) => {
     // Only the engine can tell a command from a comment.
     const hasCommands = answer?.ok ? answer.steps.length > 0 : script !== "";

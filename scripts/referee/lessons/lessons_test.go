@@ -47,7 +47,7 @@ var suite = &referee.Suite{Name: "lessons", Kept: map[string]func(referee.Diff) 
 	},
 	"window-after-restart": func(d referee.Diff) bool {
 		const refused = "OUT_OF_ORDER_SEQUENCE_NUMBER"
-		return preset.Original(d.Case) == "snapshots" && slices.Contains(
+		return d.Case == "snapshots" && slices.Contains(
 			[][2]string{{refused, "DUPLICATE"}, {refused, "NONE"}, {"-1", "0"}},
 			[2]string{d.Kafka, d.Ours})
 	},
@@ -81,7 +81,7 @@ func readScript(t *testing.T, dir, name string) string {
 // playedScenarios lists the course's scenarios in step mode that Kafka can play.
 func playedScenarios(t *testing.T) []string {
 	return slices.DeleteFunc(names(t, scenarioDir, ".klog"), func(name string) bool {
-		u, listed := unconfirmed[preset.Original(name)]
+		u, listed := unconfirmed[name]
 		return listed && !u.played || preset.InKafkaMode(readScript(t, scenarioDir, name))
 	})
 }
@@ -129,7 +129,7 @@ func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
 	for _, name := range scenarios {
 		c, err := Confirmed(os.DirFS(repoDir), name, readScript(t, scenarioDir, name))
 		must(t, err)
-		switch reason := unconfirmed[preset.Original(name)].reason; {
+		switch reason := unconfirmed[name].reason; {
 		case c == nil && reason == "":
 			t.Errorf("Kafka has not confirmed %s: record it, or add its reason to unconfirmed; "+
 				"see site/docs/lessons.md#confirmation-by-kafka", name)
@@ -147,7 +147,7 @@ func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
 		}
 	}
 	for _, name := range names(t, "testdata", ".txt") {
-		u, listed := unconfirmed[preset.Original(name)]
+		u, listed := unconfirmed[name]
 		if !slices.Contains(scenarios, name) || listed && !u.played {
 			t.Errorf("nothing plays %s: delete its recording", name)
 		}

@@ -53,11 +53,11 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	sources := *repoSources(t) // a copy, which needs only its marks loaded again
 	sources.scenarios = maps.Clone(sources.scenarios)
-	sources.scenarios["shop-min-bytes"] += "# edited\n"
+	sources.scenarios["min-bytes"] += "# edited\n"
 	sources.repo = overlay{sources.repo, fstest.MapFS{
 		"scripts/referee/lessons/" + recording.RerunsFile: rerunsFile(t, map[string][]recording.Change{
-			"shop-long-poll":    nil,
-			"shop-out-of-range": {{Key: "9 expect error=1", Reference: "1", Newer: "0"}},
+			"long-poll":    nil,
+			"out-of-range": {{Key: "9 expect error=1", Reference: "1", Newer: "0"}},
 		}),
 	}}
 	c := sources.newCourse(Assets{})
@@ -93,10 +93,10 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark_CI(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, want := range map[string]Mark{
-		"lost-ack":          {"4.1.0", []string{"broker", "power-cut"}, "", ""},
-		"shop-out-of-range": {"4.1.0", []string{"classes", "differs"}, "", "4.4.0"},
-		"shop-min-bytes":    {},
-		"snapshots":         {},
+		"batch-crc":    {"4.1.0", []string{"broker", "power-cut"}, "", ""},
+		"out-of-range": {"4.1.0", []string{"classes", "differs"}, "", "4.4.0"},
+		"min-bytes":    {},
+		"snapshots":    {},
 	} {
 		if got := client.Content.Confirmed[name]; !reflect.DeepEqual(got, want) {
 			t.Errorf("the playground's mark of %s is %v, want %v", name, got, want)

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"kaenlog/scripts/site/preset"
 	"kaenlog/scripts/site/source"
 )
 
@@ -48,7 +47,7 @@ func (c *course) loadSubjects() []Subject {
 		subjects = append(subjects, subject)
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.scenarios)) {
-		if !listed[preset.Original(name)] {
+		if !listed[name] {
 			c.errs.Add(file.Pos, "scenario %q is missing: add it to a subject", name)
 		}
 	}

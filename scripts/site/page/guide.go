@@ -13,7 +13,6 @@ import (
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/preset"
 )
 
 // guide adds ":::guide NAME": a player, and the list of its steps.
@@ -26,7 +25,7 @@ func (l *layout) guide(n *markdown.Directive) {
 	l.used[g.Pos], l.Interactive = true, true
 	id, anchor, text := playerID(n.Arg, g), "", ""
 	if g.Scenario != "" {
-		anchor, text = "golden-"+preset.Original(g.Scenario), l.goldenText(n, g.Scenario)
+		anchor, text = "golden-"+g.Scenario, l.goldenText(n, g.Scenario)
 	} else {
 		text = scenario.Play([]byte(g.Tracks[0].Script), scenario.Options{Thai: l.Lang == "th"}).Text()
 	}
@@ -59,7 +58,7 @@ func playerID(name string, g *guide.Guide) string {
 	case g.Preset != "":
 		return "playground-" + g.Preset
 	case g.Scenario != "":
-		return "golden-" + preset.Original(g.Scenario)
+		return "golden-" + g.Scenario
 	}
 	return "guide-" + name
 }

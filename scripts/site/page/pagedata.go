@@ -134,7 +134,7 @@ func (v *pageView) Data() pageData {
 			name := match[1]
 			if script, ok := v.scenarios[name]; ok {
 				content.Examples[name] = script
-				title := "example." + preset.Original(name)
+				title := "example." + name
 				data.Messages[title] = messages[title]
 			}
 			if mark, ok := v.marks[name]; ok {

@@ -56,7 +56,7 @@ func (l *layout) playground(n *markdown.Directive) block {
 // goldenScenario renders ":::golden SCENARIO".
 func (l *layout) goldenScenario(n *markdown.Directive) block {
 	return block{kind: player, html: l.execute("golden-scenario", fields{"Name": n.Arg,
-		"ID":          "golden-" + preset.Original(n.Arg),
+		"ID":          "golden-" + n.Arg,
 		"InKafkaMode": preset.InKafkaMode(l.scenarios[n.Arg]),
 		"Layout":      l.playerLayout(), "Text": l.goldenText(n, n.Arg), "Mark": l.markText(n.Arg)})}
 }
@@ -72,7 +72,7 @@ func (l *layout) goldenText(n *markdown.Directive, name string) string {
 	if want, ok := source.ReadText(l.repo, file, l.errs); ok {
 		compareGolden(file, string(want), text, l.errs)
 	}
-	l.addID(n, "golden-"+preset.Original(name))
+	l.addID(n, "golden-"+name)
 	if l.section != nil {
 		l.section.Golden = strings.TrimSpace(l.section.Golden + " scenario#" + name)
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 func TestTheLookupTableMatchesTheGoldenOutput(t *testing.T) {
-	const file = "shop-sparse-index.txt"
+	const file = "sparse-index.txt"
 	golden, err := os.ReadFile(filepath.Join(siteDir, "content", "scenarios", file))
 	if err != nil {
 		t.Fatal(err)

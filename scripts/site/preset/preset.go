@@ -35,10 +35,6 @@ type Preset struct {
 	node *source.Node // where it is defined
 }
 
-// Original returns the name of the scenario that "shop-NAME" retells with the till and the kitchen,
-// or else the name itself. A retelling takes its original's title and place in the pages.
-func Original(scenario string) string { return strings.TrimPrefix(scenario, "shop-") }
-
 // Cluster is the preset whose controls and views a scenario in Kafka mode gets.
 const Cluster = "cluster"
 

@@ -47,6 +47,30 @@ for (const { release, text: json } of recorded("scripts.json")) {
   });
 }
 
+test("the work on a preset opens after its script has changed", async ({ page, site }) => {
+  const mine = "send mine\n";
+  // The keys that version 7 gave to preset="lost-ack".
+  await restoreStorage({ page, site }, {
+    "kaen-log playground /lesson/index.html 89e299d3": mine,
+    "kaen-log playground /embed.html 89e299d3": mine,
+  });
+  const selector = "klog-playground";
+  for (const place of [{ html: '<klog-playground preset="lost-ack"></klog-playground>' },
+    { path: "embed.html#preset=lost-ack&lang=th" }]) {
+    const { script } = await openPlace({ page, site }, { ...place, selector });
+    await expect(script).toHaveValue(mine);
+  }
+});
+
+test("a link that calls an example shop-NAME opens it", async ({ page, site }) => {
+  const links = ["playground.html#example=shop-lost-ack",
+    "embed.html#preset=shop-lost-ack&lang=th"];
+  for (const path of links) {
+    const { script } = await openPlace({ page, site }, { path, selector: "klog-playground" });
+    await expect(script, path).toHaveValue(/^# The broker recognises a retry/);
+  }
+});
+
 for (const { release, text: json } of recorded("route.json")) {
   test(`lessons solved in ${release} are marked on the route @smoke`, async ({ page, site }) => {
     const { storage, solved } = JSON.parse(json);

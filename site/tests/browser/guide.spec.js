@@ -50,7 +50,7 @@ test("a switch replays the story, and earlier steps keep it", async ({ page, sit
   const { element, steps, timeline, status, button, hasStatuses } =
     await open({ page, site }, "playground-old-truncation");
   const script = () => element.evaluate(({ result }) => result?.script);
-  const verified = page.locator('[data-sections="scenario#shop-kip-101-loss"]');
+  const verified = page.locator('[data-sections="scenario#kip-101-loss"]');
   await steps.first().click();
   await expect(verified).toContainText("✓");
   await steps.last().check();

@@ -88,7 +88,7 @@ test("expected output is there before the engine, and a run confirms it", async 
     expected="golden.txt" views="expected picture" controls="play"></klog-playground>`,
   { "golden.txt": golden });
   await expect(play.element.getByRole("group", { name: play.t("play.expected") }))
-    .toContainText("DUPLICATE: the window has seq 0..1");
+    .toContainText("DUPLICATE: the window has seq 1..1");
   expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
   await expect(play.element.getByText(play.t("play.ready"))).toBeVisible();
   await play.button("run.run").click();
@@ -107,7 +107,7 @@ test("a section counts as verified once its transcripts are replayed", async ({ 
   const verified = page.getByText(`✓ ${text(chapter.lang, "progress.verified")}`);
   for (const name of sections.split(" ")) {
     await expect(verified).toHaveCount(0);
-    await playgroundOf(page.locator(`.exhibits:has(${name.replace(/.*#(shop-)?/, "#golden-")})`),
+    await playgroundOf(page.locator(`.exhibits:has(${name.replace("scenario#", "#golden-")})`),
       chapter.lang).button("run.run").click();
   }
   await expect(verified).toHaveCount(1);

@@ -146,7 +146,7 @@ for (const id of ["id", ""]) {
 test("the work on a lesson stays when that lesson turns snapshots off", () => {
   const exercise = "producer till --idempotent\nsend tea --drop ack\n";
   const story = readFileSync(
-    new URL("../../content/scenarios/shop-restart-narrows-window.klog", import.meta.url), "utf8");
+    new URL("../../content/scenarios/restart-narrows-window.klog", import.meta.url), "utf8");
   const formerStory = story.replace("config snapshots=off\n", "")
     .replace("change snapshots=off to on", "try config snapshots=on as the first line");
   const lessons = [[exercise, `config snapshots=off\n${exercise}`], [formerStory, story]];

@@ -1,5 +1,6 @@
 // The link that a page was opened with: a shared script, or the name of an example.
 
+import { linkedExample } from "../saved/migrations.js";
 import { withSetup } from "../session/draft.js";
 import { readShareLink, withoutShare } from "../share-link.js";
 import { exceedsScriptLimits } from "./limits.js";
@@ -62,7 +63,9 @@ export class Link {
   }
 
   get #example() {
-    return this.#opensExamples ? /#example=([^&#]*)/.exec(location.hash)?.[1] : undefined;
+    if (!this.#opensExamples) return undefined;
+    const name = /#example=([^&#]*)/.exec(location.hash)?.[1];
+    return name && linkedExample(name);
   }
 
   /** It is undefined if there is no link, and null if the link is damaged. */

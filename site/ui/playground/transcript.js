@@ -108,7 +108,7 @@ export class Transcript {
     const isOther = isCut && departure >= 0 && departure < steps.length;
     const example = exampleOf(script);
     const title = isSimplified ? t("lesson.golden")
-      : example ? t("play.transcript-of", { title: t(`example.${example.replace(/^shop-/, "")}`) })
+      : example ? t("play.transcript-of", { title: t(`example.${example}`) })
         : t("play.expected");
     const mark = !isOther && __KLOG_CONTENT__.confirmed[example];
     const toggle = (/** @type {"isWhole" | "explainsMark"} */ name) => () => {

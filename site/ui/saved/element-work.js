@@ -14,8 +14,15 @@ import { browserStore } from "./storage.js";
 /** @import { Store } from "./storage.js" */
 
 /**
+ * The beginning of a script, of which only checksums are known.
+ * @typedef {object} Head
+ * @property {string} text the checksum of that beginning
+ * @property {string} json the checksum of JSON_START, followed by that beginning, escaped for JSON
+ */
+/**
  * @typedef {object} Lesson
  * @property {string} script
+ * @property {Head} [head] what comes before `script`
  * @property {string} goal
  * @property {string[]} controls
  * @property {string[]} views
@@ -46,10 +53,16 @@ export function addressOf(host, course) {
   return { ...address, place: checksum(`${index} ${location.search} ${route}`) };
 }
 
+const JSON_START = '{"script":"';
+/** @type {Head} */
+const NO_HEAD = { text: checksum(""), json: checksum(JSON_START) };
+
 /** @type {(address: Address, lesson: Lesson) => Identity} */
-function identityOf({ path, id, isCourse }, { script, goal, controls, views }) {
-  const name = id || checksum(JSON.stringify({ script, goal, expected: null, controls, views }));
-  return { key: elementKey(path, name), version: checksum(isCourse ? script : script + goal) };
+function identityOf({ path, id, isCourse }, { head = NO_HEAD, script, goal, controls, views }) {
+  const json = JSON.stringify({ script, goal, expected: null, controls, views });
+  const name = id || checksum(json.slice(JSON_START.length), head.json);
+  const version = checksum(isCourse ? script : script + goal, head.text);
+  return { key: elementKey(path, name), version };
 }
 
 /**
@@ -58,6 +71,24 @@ function identityOf({ path, id, isCourse }, { script, goal, controls, views }) {
  * @param {string} goal
  */
 const withoutComments = (goal) => goal.replace(/(^|[ \t]+)#.*/gm, "");
+
+/** @type {(address: Address, lesson: Lesson) => Identity} */
+const currentIdentity = (address, lesson) =>
+  identityOf(address, { ...lesson, goal: withoutComments(lesson.goal) });
+
+/**
+ * Gives a lesson the work that was saved while it had another script.
+ * @param {Address} address
+ * @param {Lesson} lesson
+ * @param {Pick<Lesson, "head" | "script">} former
+ */
+export function adoptWork(address, lesson, former, store = browserStore) {
+  const identity = currentIdentity(address, lesson);
+  // Up to format version 5, an identity included the goal's comments.
+  for (const goal of [withoutComments(lesson.goal), lesson.goal]) {
+    moveWork(store, identityOf(address, { ...lesson, ...former, goal }), identity);
+  }
+}
 
 export class ElementWork {
   #store;
@@ -69,12 +100,8 @@ export class ElementWork {
    * @param {Lesson} lesson
    */
   constructor(address, lesson, store = browserStore) {
-    const identity = identityOf(address, { ...lesson, goal: withoutComments(lesson.goal) });
-    // Up to format version 5, an identity included the goal's comments.
-    for (const goal of [withoutComments(lesson.goal), lesson.goal]) {
-      const former = { ...lesson, script: formerScript(lesson.script), goal };
-      moveWork(store, identityOf(address, former), identity);
-    }
+    adoptWork(address, lesson, { script: formerScript(lesson.script) }, store);
+    const identity = currentIdentity(address, lesson);
     const { path, route, place } = address;
     this.#store = store;
     this.#key = identity.key;

@@ -1,4 +1,4 @@
-// The work that earlier releases saved under another identity of the same lesson.
+// The work that earlier releases saved under another identity of the same lesson, and their links.
 
 import { stampKey } from "./keys.js";
 
@@ -25,6 +25,12 @@ export function formerScript(script) {
   if (EXERCISES.includes(script)) return script.replace(SNAPSHOTS_OFF, "");
   return script.replace(STORY.now, STORY.before);
 }
+
+/**
+ * Returns the example that a link names. Format versions 4 to 7 called 40 of them "shop-NAME".
+ * @param {string} name
+ */
+export const linkedExample = (name) => name.replace(/^shop-/, "");
 
 /**
  * Moves an element's work, except where the new identity has its own.
