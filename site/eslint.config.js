@@ -36,7 +36,7 @@ export default [
   { ignores: ["node_modules", "test-results", "playwright-report"] },
   js.configs.recommended,
   {
-    languageOptions: { ecmaVersion: 2023, sourceType: "module", globals },
+    languageOptions: { ecmaVersion: 2025, sourceType: "module", globals },
     rules: {
       "eqeqeq": "error",
       "max-lines": ["error", { max: 400 }],

@@ -3,10 +3,9 @@
 /**
  * Returns the FNV-1a hash of a text's UTF-8, in hex.
  * @param {string} text
- * @param {string} [before] the checksum of what comes before the text
  */
-export function checksum(text, before = "811c9dc5") {
-  let hash = parseInt(before, 16);
+export function checksum(text) {
+  let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);
   return (hash >>> 0).toString(16);
 }

@@ -53,12 +53,12 @@ function workShown(storage, id, preset, lesson) {
 test("the work on each released script of an example opens with its present script", () => {
   assert.ok(released.length > 100);
   for (const { file, name, script } of released) {
-    const json = checksum(JSON.stringify({ script }).slice(0, -'"}'.length));
-    const advice = `${file}: add ["${name}", "${checksum(script)}", "${json}"] to FORMER_EXAMPLES`;
+    const advice = `add the script of ${file} to site/ui/saved/former-examples.json`;
     for (const id of ["", "mine"]) {
-      for (const [parts, steps] of [[PLAIN, ""], [EXERCISE, 'send "ชา"\n']]) {
-        const storage = fakeStorage(storedWork(id, { ...parts, script: script + steps }));
-        const lesson = { ...parts, script: scripts[name] + steps };
+      for (const [parts, setup, steps] of
+        [[PLAIN, "", ""], [EXERCISE, "", 'send "ชา"\n'], [PLAIN, "config replicas=3\n", ""]]) {
+        const storage = fakeStorage(storedWork(id, { ...parts, script: setup + script + steps }));
+        const lesson = { ...parts, script: setup + scripts[name] + steps };
         assert.deepEqual(workShown(storage, id, name, lesson), ["send mine\n", 2, 1], advice);
       }
     }

@@ -14,15 +14,8 @@ import { browserStore } from "./storage.js";
 /** @import { Store } from "./storage.js" */
 
 /**
- * The beginning of a script, of which only checksums are known.
- * @typedef {object} Head
- * @property {string} text the checksum of that beginning
- * @property {string} json the checksum of JSON_START, followed by that beginning, escaped for JSON
- */
-/**
  * @typedef {object} Lesson
  * @property {string} script
- * @property {Head} [head] what comes before `script`
  * @property {string} goal
  * @property {string[]} controls
  * @property {string[]} views
@@ -53,16 +46,10 @@ export function addressOf(host, course) {
   return { ...address, place: checksum(`${index} ${location.search} ${route}`) };
 }
 
-const JSON_START = '{"script":"';
-/** @type {Head} */
-const NO_HEAD = { text: checksum(""), json: checksum(JSON_START) };
-
 /** @type {(address: Address, lesson: Lesson) => Identity} */
-function identityOf({ path, id, isCourse }, { head = NO_HEAD, script, goal, controls, views }) {
-  const json = JSON.stringify({ script, goal, expected: null, controls, views });
-  const name = id || checksum(json.slice(JSON_START.length), head.json);
-  const version = checksum(isCourse ? script : script + goal, head.text);
-  return { key: elementKey(path, name), version };
+function identityOf({ path, id, isCourse }, { script, goal, controls, views }) {
+  const name = id || checksum(JSON.stringify({ script, goal, expected: null, controls, views }));
+  return { key: elementKey(path, name), version: checksum(isCourse ? script : script + goal) };
 }
 
 /**
@@ -80,13 +67,13 @@ const currentIdentity = (address, lesson) =>
  * Gives a lesson the work that was saved while it had another script.
  * @param {Address} address
  * @param {Lesson} lesson
- * @param {Pick<Lesson, "head" | "script">} former
+ * @param {string} script the former one
  */
-export function adoptWork(address, lesson, former, store = browserStore) {
+export function adoptWork(address, lesson, script, store = browserStore) {
   const identity = currentIdentity(address, lesson);
   // Up to format version 5, an identity included the goal's comments.
   for (const goal of [withoutComments(lesson.goal), lesson.goal]) {
-    moveWork(store, identityOf(address, { ...lesson, ...former, goal }), identity);
+    moveWork(store, identityOf(address, { ...lesson, script, goal }), identity);
   }
 }
 
@@ -100,7 +87,7 @@ export class ElementWork {
    * @param {Lesson} lesson
    */
   constructor(address, lesson, store = browserStore) {
-    adoptWork(address, lesson, { script: formerScript(lesson.script) }, store);
+    adoptWork(address, lesson, formerScript(lesson.script), store);
     const identity = currentIdentity(address, lesson);
     const { path, route, place } = address;
     this.#store = store;
