@@ -66,7 +66,7 @@ var layers = []string{
 	"wire producer internal/format/kafkafmt layout internal/storage/logtest",
 	"batch vfs/vfstest internal/text/jsonenc internal/text/literal",
 	"vfs internal/text/option internal/text/repairhint",
-	"kerr trace crashfs internal/storage/oserr internal/text/textfmt",
+	"kerr trace crashfs internal/storage/oserr internal/text/textfmt internal/text/textfile",
 }
 
 func layerOf(pkg string) int {
@@ -140,6 +140,8 @@ var tooBig = map[string]map[string]string{
 
 		"kaenlog/engine/internal/play/syntax": "its tables are initialised even if unused: " +
 			"move what a view needs to text/literal or event",
+
+		"golang.org/x/text/encoding/unicode": "a demo reads no user's file",
 	},
 	"./wasm/audit":     {"net/http": "a paste is never sent"},
 	"./wasm/inspector": {"net/http": "the files are never uploaded"},

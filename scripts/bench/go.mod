@@ -12,6 +12,7 @@ require (
 	github.com/hack-pad/hackpadfs v0.2.4 // indirect
 	github.com/klauspost/compress v1.21.1 // indirect
 	github.com/pierrec/lz4/v4 v4.2.1 // indirect
+	golang.org/x/text v0.45.0 // indirect
 )
 
 replace kaenlog => ../..

@@ -20,6 +20,7 @@ func TestLicencesCoverWhatAProgramLinks(t *testing.T) {
 	for _, want := range []string{
 		"kaen-log: pages, scripts, wasm modules",
 		"github.com/hack-pad/hackpadfs v0.2.4: wasm modules",
+		"golang.org/x/text v",
 		"github.com/evanw/esbuild",
 		"Go 1.",
 		"Apache License",

@@ -1,10 +1,9 @@
 package scan
 
 import (
-	"bytes"
-	"encoding/binary"
 	"strings"
-	"unicode/utf16"
+
+	"kaenlog/engine/internal/text/textfile"
 )
 
 var (
@@ -14,28 +13,18 @@ var (
 		"\u00a0", " ", "\u0085", " ", "\u2028", " ", "\u2029", " ")
 )
 
+// ZeroByteError is the error for a file with a zero byte, such as UTF-16 without a byte order
+// mark. Its settings would go unnoticed.
+type ZeroByteError struct{ File string }
+
+func (e ZeroByteError) Error() string { return e.File + " has a zero byte" }
+
 // decode undoes what editors, terminals, web pages and quoted messages do to a text.
-func decode(data []byte) string {
-	text := string(data)
-	if order := utf16Order(data); order != nil {
-		units := make([]uint16, len(data)/2)
-		for i := range units {
-			units[i] = order.Uint16(data[2*i:])
-		}
-		text = string(utf16.Decode(units))
+func decode(f File) (string, error) {
+	text := string(textfile.Decode(f.Data))
+	if strings.Contains(text, "\x00") {
+		return "", ZeroByteError{f.Name}
 	}
 	text = plainText.Replace(colourCode().ReplaceAllString(strings.ToValidUTF8(text, "?"), ""))
-	return quoteMarks().ReplaceAllString(text, "")
-}
-
-// utf16Order goes by the byte order mark, or else by a first character in ASCII.
-func utf16Order(data []byte) binary.ByteOrder {
-	switch {
-	case len(data) < 2:
-	case bytes.HasPrefix(data, []byte{0xff, 0xfe}), data[1] == 0:
-		return binary.LittleEndian
-	case bytes.HasPrefix(data, []byte{0xfe, 0xff}), data[0] == 0:
-		return binary.BigEndian
-	}
-	return nil
+	return quoteMarks().ReplaceAllString(text, ""), nil
 }

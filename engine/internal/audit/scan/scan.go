@@ -27,7 +27,7 @@ const MaxKeyLength = 200
 // unknownValue is a placeholder that nothing resolves.
 const unknownValue = "$_"
 
-// The errors of Read.
+// The errors of Read, besides ZeroByteError.
 var (
 	ErrTooLarge = errors.New("input is too large")
 	ErrExpands  = errors.New("YAML expands too far")
@@ -138,7 +138,10 @@ func Read(files []File) (Result, error) {
 	s := scanner{Result: Result{Blocks: []Block{{}}, Lines: Lines{}}}
 	for _, f := range files {
 		s.file = f.Name
-		text := decode(f.Data)
+		text, err := decode(f)
+		if err != nil {
+			return Result{}, err
+		}
 		s.Lines[f.Name] = strings.Split(text, "\n")
 		s.hasClientLog, s.librdkafka = clientLogHeading().MatchString(text), newLibrdkafkaLog()
 		s.scan(text, 1)

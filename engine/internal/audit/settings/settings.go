@@ -131,13 +131,8 @@ func Read(files []scan.File, o Options) (*Settings, error) {
 		return nil, err
 	}
 	text, err := scan.Read(files)
-	if errors.Is(err, scan.ErrTooLarge) {
-		return nil, errors.New(l.Say("the input is larger than {0} MiB", "ข้อมูลใหญ่เกิน {0} MiB",
-			scan.MaxBytes>>20))
-	} else if err != nil {
-		return nil, errors.New(l.Say("the YAML expands past {0} nodes, {1} MiB or {2} levels",
-			"YAML นี้ขยายแล้วเกิน {0} node, {1} MiB หรือ {2} ชั้น",
-			scan.MaxNodes, scan.MaxExpandedBytes>>20, scan.MaxDepth))
+	if err != nil {
+		return nil, errors.New(describeScanError(err, l))
 	}
 	s, err := interpret(text, o)
 	if err != nil {
@@ -164,6 +159,20 @@ func Read(files []scan.File, o Options) (*Settings, error) {
 	}
 	s.summarise()
 	return s, nil
+}
+
+func describeScanError(err error, l narration.Language) string {
+	if zero, ok := errors.AsType[scan.ZeroByteError](err); ok {
+		return l.Say("{0} has a zero byte, so its encoding may be UTF-16: save it as UTF-8",
+			"{0} มี byte ศูนย์ encoding จึงอาจเป็น UTF-16 ให้บันทึกใหม่เป็น UTF-8",
+			cmp.Or(zero.File, l.Say("the input", "ข้อมูลนี้")))
+	}
+	if errors.Is(err, scan.ErrTooLarge) {
+		return l.Say("the input is larger than {0} MiB", "ข้อมูลใหญ่เกิน {0} MiB", scan.MaxBytes>>20)
+	}
+	return l.Say("the YAML expands past {0} nodes, {1} MiB or {2} levels",
+		"YAML นี้ขยายแล้วเกิน {0} node, {1} MiB หรือ {2} ชั้น",
+		scan.MaxNodes, scan.MaxExpandedBytes>>20, scan.MaxDepth)
 }
 
 func parseValues(values map[string]string, l language) (map[string]string, error) {

@@ -66,7 +66,7 @@ func asSaved(text string) map[string]string {
 	return map[string]string{"plain": text, "CRLF and a BOM": "\ufeff" + windows,
 		"CR": strings.ReplaceAll(text, "\n", "\r"), "Latin-1": text + "\n# caf\xe9",
 		"UTF-16LE":        inUTF16("\ufeff"+windows, binary.LittleEndian),
-		"UTF-16BE":        inUTF16(text, binary.BigEndian),
+		"UTF-16BE":        inUTF16("\ufeff"+text, binary.BigEndian),
 		"quoted":          "> " + strings.ReplaceAll(text, "\n", "\n> "),
 		"indented":        "  " + strings.ReplaceAll(text, "\n", "\n  "),
 		"no-break spaces": strings.ReplaceAll(text, " ", "\u00a0")}
@@ -88,6 +88,20 @@ func TestEachFormatHoweverItWasSaved(t *testing.T) {
 					c.want, s.Refused, s.Warnings)
 				break
 			}
+		}
+	}
+}
+
+func TestTextWithZeroBytesIsRefused(t *testing.T) {
+	const unsafe = "acks=0\n"
+	for how, text := range map[string]string{
+		"UTF-16LE without a mark":  inUTF16(unsafe, binary.LittleEndian),
+		"UTF-16BE without a mark":  inUTF16(unsafe, binary.BigEndian),
+		"UTF-16 appended to UTF-8": "acks=all\n" + inUTF16(unsafe, binary.LittleEndian),
+		"UTF-16, cut short":        inUTF16("\ufeff"+unsafe, binary.LittleEndian) + "a",
+	} {
+		if _, err := paste(text, Options{}); !strings.Contains(fmt.Sprint(err), "may be UTF-16") {
+			t.Errorf("%s: %v", how, err)
 		}
 	}
 }

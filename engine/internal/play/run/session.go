@@ -16,6 +16,7 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/textfile"
 	"kaenlog/engine/internal/view/kafkanote"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/story"
@@ -155,6 +156,9 @@ func (s *Session) AddObserver(observe func(event.Event)) {
 
 // RunScript does the work of Play, in a session that has run nothing yet.
 func (s *Session) RunScript(script []byte) {
+	if len(script) <= syntax.MaxScriptBytes { // a larger one is refused, even if it would shrink
+		script = textfile.Decode(script)
+	}
 	commands, errs := s.Parser.Script(script)
 	for _, err := range errs {
 		s.Reject(syntaxError(err))

@@ -24,8 +24,6 @@ var (
 		"encoding ของ file ไม่ใช่ UTF-8 ให้บันทึกใหม่เป็น UTF-8"}
 	errZeroByte = message{"the file's encoding may be UTF-16, as it has a zero byte: save it as UTF-8",
 		"พบ byte ศูนย์ encoding ของ file อาจเป็น UTF-16 ให้บันทึกใหม่เป็น UTF-8"}
-	errUTF16 = message{"the file's encoding is damaged UTF-16: save it as UTF-8",
-		"encoding ของ file เป็น UTF-16 ที่เสีย ให้บันทึกใหม่เป็น UTF-8"}
 	errQuote = message{`this quote is not closed: add a " at the end of the text`,
 		`ยังไม่ได้ปิดเครื่องหมายคำพูด ให้เติม " ท้ายข้อความ`}
 	errEscape = message{`unknown escape: write \\ for a backslash, or use \", \n, \t, \xFF or \u0E01`,

@@ -46,16 +46,13 @@ func limit(e *Error) *Error {
 	return e
 }
 
-// Script parses a whole script. It returns either commands or errors.
+// Script parses a whole script in UTF-8. It returns either commands or errors.
 func (p *Parser) Script(data []byte) (commands []*Command, errs []*Error) {
 	p.line = 1
 	if len(data) > MaxScriptBytes {
 		return nil, []*Error{limit(p.fail(1, errScriptSize, SizeText(MaxScriptBytes)))}
 	}
-	text, ok := decode(data)
-	if !ok {
-		return nil, []*Error{p.fail(1, errUTF16)}
-	}
+	text := normalizeLineEndings(string(data))
 	p.line, p.modeLine = 0, 0
 	p.foreseeMode(text)
 	for line := range strings.SplitSeq(text, "\n") {
@@ -76,6 +73,10 @@ func (p *Parser) Script(data []byte) (commands []*Command, errs []*Error) {
 		return nil, p.condense(errs, len(commands))
 	}
 	return commands, nil
+}
+
+func normalizeLineEndings(text string) string {
+	return strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
 }
 
 // badEncodingAt finds the first invalid or zero byte of a line. Its column is 0 if there is none.

@@ -1,7 +1,7 @@
 // Package syntax is the scenario language: it turns text into commands, and runs nothing.
 //
-// A script is decoded (decode.go), split into words (lex.go), and checked against the command
-// table (commands.go, parse.go), from which help and completion also come (help.go).
+// A script is split into words (lex.go), and checked against the command table (commands.go,
+// parse.go), from which help and completion also come (help.go).
 // site/docs/scenario-reference.md describes the language.
 package syntax
 

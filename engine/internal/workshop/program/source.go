@@ -1,16 +1,13 @@
 package program
 
 import (
-	"bytes"
-	"encoding/binary"
 	"math"
-	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf16"
 	"unicode/utf8"
 
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/textfile"
 )
 
 // This file undoes what editors, shells and pasting do to a program's text.
@@ -26,36 +23,16 @@ const tabWidth = 4
 
 // decode returns a source as text without a byte order mark, and with "\n" between its lines.
 func decode(source []byte, l narration.Language) (string, *Error) {
-	order := utf16Order(source)
-	if len(source) > MaxFileBytes || (order == nil && len(source) > MaxBytes) {
+	if len(source) > MaxFileBytes || (len(source) > MaxBytes && utf8.Valid(source)) {
 		return "", &Error{Message: l.Say("A program may have at most {0} KiB.",
 			"โปรแกรมมีขนาดได้ไม่เกิน {0} KiB", MaxBytes>>10)}
 	}
-	text := string(source)
-	if order != nil && len(source)%2 == 0 {
-		var units []uint16
-		for pair := range slices.Chunk(source, 2) {
-			units = append(units, order.Uint16(pair))
-		}
-		text = string(utf16.Decode(units))
-	}
+	text := string(textfile.Decode(source))
 	if !utf8.ValidString(text) || strings.Contains(text, "\x00") {
 		return "", &Error{Message: l.Say("Save the program as UTF-8 text.",
 			"ให้บันทึกโปรแกรมเป็นข้อความแบบ UTF-8")}
 	}
-	text = strings.TrimPrefix(text, "\uFEFF")
 	return strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n"), nil
-}
-
-// utf16Order returns nil unless the source begins with UTF-16's byte order mark.
-func utf16Order(source []byte) binary.ByteOrder {
-	switch {
-	case bytes.HasPrefix(source, []byte{0xFF, 0xFE}):
-		return binary.LittleEndian
-	case bytes.HasPrefix(source, []byte{0xFE, 0xFF}):
-		return binary.BigEndian
-	}
-	return nil
 }
 
 // isSpace includes the no-break and the wide spaces, but not a tab or a line break.
