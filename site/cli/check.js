@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 
 import { checkElement } from "./elements.js";
 import {
-  CHECKED, LESSON_TAG, decodeText, filesIn, isFolder, readBytes, reasonOf, taggedFileBehind,
+  CHECKED, LESSON_TAG, decodePage, filesIn, isFolder, readBytes, reasonOf, taggedFileBehind,
 } from "./files.js";
 import { formatOf } from "./formats.js";
 import { unclosed, unknownTag } from "./markup.js";
@@ -141,7 +141,7 @@ function warnOfLink(report, link, files) {
 
 /** @type {(report: Report, file: string) => void} */
 function warnOfUnknownKind(report, file) {
-  const text = decodeText(readBytes(file));
+  const text = decodePage(readBytes(file));
   report.warn({ file, line: lineAt(text, text.search(LESSON_TAG)) }, "not checked, because this " +
     "kind of file is unknown: check the built page, or name the file to have it read as HTML");
 }
@@ -151,8 +151,7 @@ function warnOfUnknownKind(report, file) {
  * @returns {{ page: Page, lessons: Lessons }}
  */
 function readPage(file) {
-  const text = decodeText(readBytes(file));
-  if (text.includes("k\0l\0o\0g")) throw new Error("it is UTF-16 without a byte order mark");
+  const text = decodePage(readBytes(file));
   const format = formatOf(file);
   const lessons = findLessons(text, format);
   return { page: { file, text, lang: lessons.lang, format }, lessons };

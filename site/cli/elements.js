@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 
 import { emptyReason } from "../embed/empty-notice.js";
-import { callCheck, callDemo, callOutline, callPlay } from "../runtime/calls.js";
+import { callCheck, callDecode, callDemo, callOutline, callPlay } from "../runtime/calls.js";
 import { DEFAULT_DEMO, findDemo } from "../runtime/demos.js";
 import { isKlogError, klogError } from "../runtime/error.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
@@ -177,7 +177,7 @@ async function checkPlayground(context, page, element) {
     const file = fileAt(url, page.file, context.site);
     if (file) return Promise.resolve(readBytes(files[name] = file));
     return Promise.reject(klogError("usage", noFile(name, url, context.site), {}, name));
-  });
+  }, (bytes) => callDecode(context.engine, bytes));
   if (source.setup && files.src) context.parts.add(resolve(files.src));
   const places = new Places(page, element, source, files.src);
   const mistake = incidentMistake(t, element, source);

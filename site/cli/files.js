@@ -113,15 +113,18 @@ export function taggedFileBehind(link, seen) {
 }
 
 /**
- * The package's own files do not count, and neither does a binary file.
+ * The package's own files do not count, and neither does a binary file. A page in UTF-16 does, so
+ * that the check reports it.
  * @param {string} file
  */
 function hasLessonTag(file) {
   const isOurs = /^(klog\b.*|element\..*|custom-elements\.json)$/.test(basename(file)) &&
     existsSync(join(dirname(file), "klog-demo.js"));
   try {
-    return !isOurs && statSync(file).isFile() && !decodeText(readBytes(file, 1)).includes("\0") &&
-      LESSON_TAG.test(decodeText(readBytes(file)));
+    if (isOurs || !statSync(file).isFile()) return false;
+    const head = Buffer.from(readBytes(file, 1));
+    return head.includes(0) ? head.includes("<klog-", 0, "utf16le")
+      : LESSON_TAG.test(decodePage(readBytes(file)));
   } catch {
     return false; // nor could a site's build read it
   }
@@ -186,17 +189,18 @@ export function fileAt(url, page, { root, base }) {
   return found === undefined ? null : relative("", found);
 }
 
-/**
- * Returns UTF-8, unless a byte order mark says UTF-16.
- * @param {Uint8Array} bytes
- */
-export const encodingOf = (bytes) =>
-  bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
+/** @param {string} text */
+export const normalizeLineEndings = (text) => text.replace(/\r\n?/g, "\n");
 
 /**
- * Decodes UTF-8, or UTF-16 with a byte order mark, and makes every line end in \n.
+ * Decodes a page as UTF-8, and makes every line end in \n.
+ *
+ * Errors: it has a zero byte, as UTF-16 does. Its lessons would go unnoticed.
  * @param {Uint8Array} bytes
  */
-export function decodeText(bytes) {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, "\n");
+export function decodePage(bytes) {
+  if (bytes.includes(0)) {
+    throw new Error("it has a zero byte, so its encoding may be UTF-16: save it as UTF-8");
+  }
+  return normalizeLineEndings(new TextDecoder().decode(bytes));
 }

@@ -1,6 +1,6 @@
 // Maps a line of a lesson's scripts back to the author's file.
 
-import { decodeText, readBytes } from "./files.js";
+import { normalizeLineEndings } from "./files.js";
 import { descendants } from "./html.js";
 import { lineAt } from "./page.js";
 
@@ -75,7 +75,7 @@ export class Places {
     const own = line - lineAt(script, setup.length) + 1;
     if (own < 1) return this.of("setup", setup, line);
     if (!this.scriptFile || "script" in this.element.props) return this.of("script", start, own);
-    const text = decodeText(readBytes(this.scriptFile));
+    const text = normalizeLineEndings(this.source.fileText ?? "");
     return find({ file: this.scriptFile, text }, 0, text.length, start, own);
   }
 }

@@ -2,15 +2,17 @@
 
 import { existsSync } from "node:fs";
 
+import { callDecode } from "../runtime/calls.js";
 import { translator } from "../ui/i18n.js";
 import { incidentMistake, readIncident } from "../ui/incident/markup.js";
 import { sourceOf } from "../ui/source/source.js";
 import { whyUnknown } from "./elements.js";
-import { CHECKED, decodeText, fileAt, readBytes, reasonOf } from "./files.js";
+import { CHECKED, decodePage, fileAt, readBytes, reasonOf } from "./files.js";
 import { formatOf } from "./formats.js";
 import { findLessons, lineAt } from "./page.js";
 import { Places } from "./places.js";
 
+/** @import { Caller } from "../runtime/calls.js" */
 /** @import { Source } from "../ui/source/source.js" */
 /** @import { Lang } from "../ui/types.js" */
 /** @import { Node } from "./html.js" */
@@ -30,12 +32,13 @@ import { Places } from "./places.js";
 export class UsageError extends Error {}
 
 /**
+ * @param {Caller} engine
  * @param {string} path a file, PAGE#ID, or - for standard input
  * @returns {Promise<Input>}
  */
-export async function readInput(path) {
+export async function readInput(engine, path) {
   const [, page = "", id] = !existsSync(path) && /^(.*)#(.*)$/.exec(path) || ["", path];
-  if (CHECKED.test(page) && !/\.klog$/i.test(page)) return readPage(page, id);
+  if (CHECKED.test(page) && !/\.klog$/i.test(page)) return readPage(engine, page, id);
   const name = path === "-" ? "<stdin>" : path;
   return { name, script: read(path), lang: "en", placeOf: (line) => ({ file: name, line }) };
 }
@@ -49,9 +52,19 @@ function read(path) {
   }
 }
 
-/** @type {(file: string, id: string | undefined) => Promise<Input>} */
-async function readPage(file, id) {
-  const text = decodeText(read(file));
+/** @param {string} file */
+function readText(file) {
+  const bytes = read(file);
+  try {
+    return decodePage(bytes);
+  } catch (error) {
+    throw new Error(`${file}: ${reasonOf(error)}`, { cause: error });
+  }
+}
+
+/** @type {(engine: Caller, file: string, id: string | undefined) => Promise<Input>} */
+async function readPage(engine, file, id) {
+  const text = readText(file);
   const { elements, lang } = findLessons(text, formatOf(file));
   const element = choose(elements.filter(({ tag }) => tag === "klog-playground"), file, id);
   const name = `${file}:${lineAt(text, element.start)}`;
@@ -68,7 +81,7 @@ async function readPage(file, id) {
     const found = fileAt(url, file, { root: undefined, base: "/" });
     if (!found) throw new Error(`there is no file for ${attribute}="${url}"`);
     return Promise.resolve(read(files[attribute] = found));
-  }).catch((error) => {
+  }, (bytes) => callDecode(engine, bytes)).catch((error) => {
     throw new Error(`${name}: ${error.message}`, { cause: error });
   });
   const mistake = incidentMistake(translator("en"), element, lesson);

@@ -90,7 +90,8 @@ function readCommand(words) {
  * @param {NonNullable<ReturnType<typeof readCommand>>} command
  */
 async function draw(engine, command) {
-  const { name, script, lesson, incident, placeOf, lang: own } = await readInput(command.path);
+  const { name, script, lesson, incident, placeOf, lang: own } =
+    await readInput(engine, command.path);
   const { lang = own } = command;
   if (lesson && incident) {
     const { step = "0", view = "cluster" } = command;

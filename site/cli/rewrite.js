@@ -1,26 +1,26 @@
 // Changes parts of an author's file, and keeps every other byte.
 
+import { isUtf8 } from "node:buffer";
 import {
   accessSync, closeSync, constants, fchmodSync, fchownSync, fsyncSync, openSync, readFileSync,
   realpathSync, renameSync, rmSync, statSync, writeFileSync,
 } from "node:fs";
 
-import { decodeText, encodingOf } from "./files.js";
+import { decodePage } from "./files.js";
 
 /** @typedef {{ start: number, end: number, text: string }} Edit */
 
 /**
- * Errors: those of the file system; and the file is no longer `text`, or is not valid Unicode.
+ * Errors: those of the file system; and the file is no longer `text`, or is not valid UTF-8.
  * @param {string} file
- * @param {string} text the file as decodeText has read it, which the offsets refer to
+ * @param {string} text the file as decodePage has read it, which the offsets refer to
  * @param {Edit[]} edits in order, without overlap
  */
 export function rewriteFile(file, text, edits) {
   const bytes = readFileSync(file);
-  if (decodeText(bytes) !== text) throw new Error("it has changed during the check");
-  const encoding = encodingOf(bytes);
-  const original = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
-  if (!encode(original, encoding).equals(bytes)) throw new Error("save it as UTF-8 first");
+  if (decodePage(bytes) !== text) throw new Error("it has changed during the check");
+  if (!isUtf8(bytes)) throw new Error("save it as UTF-8 first");
+  const original = bytes.toString();
 
   let changed = original;
   for (const edit of edits.toReversed()) {
@@ -29,23 +29,17 @@ export function rewriteFile(file, text, edits) {
     changed = changed.slice(0, start) + edit.text.replaceAll("\n", lineEnd) +
       changed.slice(originalOffset(original, edit.end));
   }
-  replaceAtomically(realpathSync(file), encode(changed, encoding));
+  replaceAtomically(realpathSync(file), Buffer.from(changed));
 }
 
 /**
- * Counts the byte order mark and the carriage returns that decodeText has removed.
+ * Counts the byte order mark and the carriage returns that decodePage has removed.
  * @type {(original: string, offset: number) => number}
  */
 function originalOffset(original, offset) {
   let at = Number(original.startsWith("\ufeff"));
   for (let i = 0; i < offset; i++) at += original.startsWith("\r\n", at) ? 2 : 1;
   return at;
-}
-
-/** @type {(text: string, encoding: string) => Buffer} */
-function encode(text, encoding) {
-  const bytes = Buffer.from(text, encoding === "utf-8" ? "utf8" : "utf16le");
-  return encoding === "utf-16be" ? bytes.swap16() : bytes;
 }
 
 /** @type {(file: string, bytes: Buffer) => void} */

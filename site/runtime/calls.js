@@ -122,6 +122,17 @@ export async function callOutline(engine, script) {
 }
 
 /**
+ * Decodes a scenario file: UTF-8, or UTF-16 with a byte order mark. Invalid bytes become U+FFFD.
+ * @param {Caller} engine
+ * @param {Uint8Array} bytes
+ * @returns {Promise<string>}
+ */
+export async function callDecode(engine, bytes) {
+  const { json } = await engine.call("playground", [bytes, { describe: "text" }], {});
+  return parseJSON(json);
+}
+
+/**
  * Plays the first steps of a scenario and returns a batch: the leader's newest, without a place.
  * @param {Caller} engine
  * @param {string} script

@@ -51,6 +51,13 @@ test("the script comes from any of its places, and follows a change", async ({ p
   await expect(play.script).toHaveValue("send later\n");
 });
 
+test("a script file in another encoding is refused", async ({ page, site }) => {
+  const { alert } = await openLesson({ page, site },
+    '<klog-playground src="a.klog"></klog-playground>',
+    { "a.klog": Buffer.from("send caf\xe9", "latin1") });
+  await expect(alert).toContainText("Save it as UTF-8");
+});
+
 test("the expected output is compared byte for byte", async ({ page, site }) => {
   const golden = example("lost-ack.txt");
   await openLesson({ page, site }, ["right", "wrong"].map((name) => `<klog-playground id="${name}"

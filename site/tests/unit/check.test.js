@@ -128,6 +128,26 @@ test("each kind of file in a folder is checked as strictly as a named one", () =
   assert.equal(status, 1);
 });
 
+test("a page in UTF-16 is an error, and a script in src may be in UTF-16", () => {
+  const little = (text) => Buffer.from(text, "utf16le");
+  const right = tag({ script: "send a" });
+  const refused = /:1: cannot be checked: .* may be UTF-16: save it as UTF-8/;
+  const undecodable = /:1: .*Save it as UTF-8/;
+  check({
+    "little.md": [little(`\ufeff${right}`), refused],
+    "big.html": [little(`\ufeff${right}`).swap16(), refused],
+    "no-mark.md": [little(right), refused],
+    "little.njk": [little(`\ufeff${right}`), refused],
+    "big.njk": [little(`\ufeff${right}`).swap16(), refused],
+    "utf16.html": [tag({ src: "utf16.txt" })],
+    "utf16.txt": [little("\ufeffsend ชา\r\n\r\nexpect log=a\r\n"), /:3: log: expected a, got ชา/],
+    "cut.html": [tag({ src: "cut.txt" }), undecodable],
+    "cut.txt": [little("\ufeffsend tea").subarray(0, -1)],
+    "latin1.html": [tag({ src: "latin1.txt" }), undecodable],
+    "latin1.txt": [Buffer.from("send caf\xe9", "latin1")],
+  });
+});
+
 test("a section that its flags leave out, and a tag that Pandoc makes code, get notes", () => {
   const nested = (indent) => tag({}, `\n  <div>\n${indent}<pre>send tea</pre>\n  </div>\n`);
   const demo = (flags) => `<klog-demo demo="dedup" ${flags}></klog-demo>`;

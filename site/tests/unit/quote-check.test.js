@@ -155,25 +155,24 @@ ciTest("--update rewrites only the stale lines, and lists them", () => {
     "  was: base_offset   99\n  now: base_offset   7\n"), stdout);
 });
 
-ciTest("--update keeps the encoding, the line ends, the mode, the owner and a link", () => {
+ciTest("--update keeps a byte order mark, the line ends, the mode, the owner and a link", () => {
   const filesWith = (offset) => {
     const text = `\ufeff😀\r\n\n${writablePages(offset)["list.md"][0].replaceAll("\n", "\r\n")}`;
-    return { "utf8.md": Buffer.from(text), "little.md": Buffer.from(text, "utf16le"),
-      "big.md": Buffer.from(text, "utf16le").swap16() };
+    return { "utf8.md": Buffer.from(text) };
   };
   const folder = folderOf(filesWith(99));
   chmodSync(join(folder, "utf8.md"), 0o750);
   if (process.getuid?.() === 0) chownSync(join(folder, "utf8.md"), 1234, 5678);
   const { uid, gid } = statSync(join(folder, "utf8.md"));
   symlinkSync("utf8.md", join(folder, "link.md"));
-  assert.equal(kaenLog(folder, "check", "link.md", "little.md", "big.md", "--update").status, 0);
+  assert.equal(kaenLog(folder, "check", "link.md", "--update").status, 0);
   for (const [name, bytes] of Object.entries(filesWith(7))) {
     assert.deepEqual(readFileSync(join(folder, name)), bytes, name);
   }
   const after = statSync(join(folder, "utf8.md"));
   assert.deepEqual([after.mode & 0o777, after.uid, after.gid], [0o750, uid, gid]);
   assert.ok(lstatSync(join(folder, "link.md")).isSymbolicLink());
-  assert.equal(readdirSync(folder).length, 4, "no temporary file is left");
+  assert.equal(readdirSync(folder).length, 2, "no temporary file is left");
 });
 
 ciTest("--update keeps the way in which HTML spells a line", () => {
@@ -246,6 +245,7 @@ ciTest("--update leaves all but stale numbers alone, says why, and fails", () =>
       quote([offset], BARE), /by hand/],
     "latin1.html": [Buffer.concat([Buffer.from([0xe9]),
       Buffer.from(`<pre>base_offset   99</pre>${TAG}`)]), /cannot be updated: save it as UTF-8/],
+    "utf16.md": [Buffer.from(`\ufeff${quote(linesWith(99))}`, "utf16le"), /may be UTF-16/],
   };
   const folder = folderOf(textsOf(pages));
   const { status, stdout, stderr } = kaenLog(folder, "check", ".", "--update");

@@ -63,6 +63,7 @@ function presetOf(name) {
  * @typedef {object} Settings
  * @property {string} script all of the author's: the setup, the starting script and the steps
  * @property {string} start the starting script alone
+ * @property {string | null} fileText that of the file which `src` names
  * @property {Uint8Array | null} expected the transcript of the author's script
  * @property {string[]} controls
  * @property {string[]} menus those that `commands` bring, shown while they have a choice. They are
@@ -74,7 +75,7 @@ function presetOf(name) {
 /** @typedef {Omit<Lesson, "expected"> & Settings} Source */
 
 /**
- * Errors: a KlogError for an unknown name, or a file that cannot be fetched.
+ * Errors: a KlogError for an unknown name, or a file that cannot be fetched or decoded.
  * @param {Pick<Context, "host" | "lang">} context
  * @param {Call} call
  */
@@ -90,9 +91,10 @@ export function readSource({ host, lang }, { signal }) {
  * @param {Translate} t
  * @param {Markup} markup
  * @param {(attribute: "src" | "expected") => Promise<Uint8Array> | null} file
+ * @param {(bytes: Uint8Array) => Promise<string>} [decode] Node has no FileReader
  * @returns {Promise<Source>}
  */
-export async function sourceOf(t, markup, file) {
+export async function sourceOf(t, markup, file, decode = decodeInBrowser) {
   const attribute = (/** @type {string} */ name) => markup.props[name];
   /** @type {(name: string, value: string, allowed: string[]) => void} */
   const check = (name, value, allowed) => {
@@ -106,7 +108,9 @@ export async function sourceOf(t, markup, file) {
   if (name) check("preset", name, Object.keys({ ...presets, ...examples }));
   const preset = name ? presets[name] ?? presetOf(name) : null;
   const [scriptFile, expectedFile] = await Promise.all([file("src"), file("expected")]);
-  const lesson = readLesson(markup, { preset, file: scriptFile && decode(scriptFile) });
+  const fileText = scriptFile && await decode(scriptFile);
+  if (fileText?.includes("\ufffd")) throw klogError("usage", t("play.bad-encoding"), {}, "src");
+  const lesson = readLesson(markup, { preset, file: fileText });
   const { setup, script, steps, expected } = lesson;
   if (ESCAPED_PART.test(script)) throw klogError("usage", t("play.indented-tags"));
   const number = steps.findIndex(({ run }) => !run) + 1;
@@ -138,7 +142,7 @@ export async function sourceOf(t, markup, file) {
     return [pair.slice(0, equals), glyph];
   }));
   return {
-    ...lesson, controls, views, icons, start: script, slider: readSlider(markup),
+    ...lesson, controls, views, icons, fileText, start: script, slider: readSlider(markup),
     menus: implied.controls && attribute("controls") === undefined
       ? impliedMenus(lesson.commands, controls) : [],
     script: setup + script + steps.map(({ run }) => run).join(""),
@@ -147,8 +151,16 @@ export async function sourceOf(t, markup, file) {
 }
 
 /**
- * Decodes a scenario file as the engine does: UTF-8, or UTF-16 with a byte order mark.
+ * Decodes a scenario file before the engine has loaded. Unlike TextDecoder, FileReader takes the
+ * encoding from a byte order mark.
  * @param {Uint8Array} bytes
+ * @returns {Promise<string>}
  */
-const decode = (bytes) => new TextDecoder(
-  bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+function decodeInBrowser(bytes) {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result));
+    reader.onerror = () => reject(reader.error);
+    reader.readAsText(new Blob([bytes.slice()]));
+  });
+}

@@ -12,6 +12,7 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/textfile"
 	"kaenlog/engine/internal/view/evidence"
 )
 
@@ -41,6 +42,8 @@ func New(monitor run.Monitor) func([]byte, map[string]string) (json []byte, s *r
 			return jsonenc.Append(nil, evidence.Catalogue()), p.Session
 		case "script":
 			return jsonenc.Append(nil, control.OutlineOf(p.script).JSON()), p.Session
+		case "text":
+			return jsonenc.Append(nil, string(textfile.Decode(data))), p.Session
 		}
 		edit := request["edit"]
 		steps, err := strconv.Atoi(request["steps"])
