@@ -2,7 +2,7 @@
 
 import { makeGo } from "virtual:wasm-exec";
 
-import { toBytes } from "../runtime/bytes.js";
+import { viewBytes } from "../runtime/bytes.js";
 import { callDemo, callExperiment, callInspect, callCommand, callPlay } from "../runtime/calls.js";
 import { Engine } from "../runtime/engine.js";
 import { klogError } from "../runtime/error.js";
@@ -80,7 +80,7 @@ async function resolveWasm({ wasm, wasmSize }) {
   const size = wasmSize ?? own?.wasmSize ?? 0;
   const sha256 = own?.wasmSha256;
   const program = { url: null, size, ...sha256 && { sha256 }, module: null, fresh: false };
-  const bytesGiven = toBytes(wasm);
+  const bytesGiven = viewBytes(wasm);
   if (bytesGiven) return { ...program, module: await compileGiven(bytesGiven) };
   if (isModule(wasm)) return { ...program, module: wasm };
   const url = absolute(wasm ?? __KLOG_ASSETS__.wasm, "wasm");

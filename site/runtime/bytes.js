@@ -1,5 +1,4 @@
-// Reads binary arguments. A view may be a subclass or come from another realm, so it is read
-// through the built-in getters, which cannot be overridden.
+// Reads binary arguments.
 
 import { klogError } from "./error.js";
 import { typeName } from "./arguments.js";
@@ -7,40 +6,16 @@ import { typeName } from "./arguments.js";
 /** Inspect's input limit. wasm/api has the same limit and error message. */
 const MAX_BYTES = 2 ** 30;
 
-const typedArrayPrototype = Object.getPrototypeOf(Uint8Array.prototype);
-/** Throws on a detached array, for which the getters just return 0. */
-const { keys } = typedArrayPrototype;
-
 /**
- * @param {object} prototype
- * @param {string | symbol} name
- * @returns {(this: unknown) => any}
- */
-const getter = (prototype, name) => {
-  const { get } = Object.getOwnPropertyDescriptor(prototype, name) ?? {};
-  return get ?? (() => undefined);
-};
-const VIEW_FIELDS = ["buffer", "byteOffset", "byteLength"];
-const typedArrayGetters = VIEW_FIELDS.map((name) => getter(typedArrayPrototype, name));
-const dataViewGetters = VIEW_FIELDS.map((name) => getter(DataView.prototype, name));
-const typedArrayTag = getter(typedArrayPrototype, Symbol.toStringTag);
-
-/**
- * Returns a Uint8Array over a buffer or view from any realm. Returns null for other values, and for
- * a buffer that is detached or has shrunk below the view.
+ * Returns a Uint8Array over a buffer or a view. Returns null for other values, and for a detached
+ * buffer.
  * @param {unknown} data
  * @returns {Uint8Array | null}
  */
-export function toBytes(data) {
+export function viewBytes(data) {
   try {
-    if (typedArrayTag.call(data) !== undefined) {
-      keys.call(data);
-      const [buffer, offset, length] = typedArrayGetters.map((get) => get.call(data));
-      return new Uint8Array(buffer, offset, length);
-    }
     const view = ArrayBuffer.isView(data) ? data : new DataView(/** @type {ArrayBuffer} */ (data));
-    const [buffer, offset, length] = dataViewGetters.map((get) => get.call(view));
-    return new Uint8Array(buffer, offset, length);
+    return new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
   } catch {
     return null;
   }
@@ -54,7 +29,7 @@ export function toBytes(data) {
  * @param {unknown} data
  */
 export function copyBytes(data) {
-  const view = toBytes(data);
+  const view = viewBytes(data);
   if (view === null) {
     throw klogError("usage", "bytes must be a typed array, DataView or ArrayBuffer that is not "
       + `detached, got ${typeName(data)}`, {}, "bytes");

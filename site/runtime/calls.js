@@ -1,6 +1,6 @@
 // Typed wrappers for the engine's functions: they validate arguments and parse results.
 
-import { copyBytes, toBytes } from "./bytes.js";
+import { copyBytes, viewBytes } from "./bytes.js";
 import { klogError } from "./error.js";
 import { plainEntries, callUserCode, parseCallOptions } from "./arguments.js";
 
@@ -182,7 +182,7 @@ function scriptBytes(script) {
     throw klogError("usage", "the script contains a lone UTF-16 surrogate", {}, "script");
   }
   const bytes = typeof script === "string"
-    ? new TextEncoder().encode(script.slice(0, maxLength)) : toBytes(script);
+    ? new TextEncoder().encode(script.slice(0, maxLength)) : viewBytes(script);
   if (!bytes) throw klogError("usage", "the script must be a string or bytes", {}, "script");
   return new Uint8Array(bytes.subarray(0, maxLength));
 }

@@ -149,49 +149,6 @@ test("what is no bytes is refused, with the field", async () => {
   assert.equal((await refusal(any.inspect())).field, "bytes");
 });
 
-test("a view is all of its bytes, or refused: shrunk memory, a class that lies", async () => {
-  const bytes = bytesOf("Kafka's own");
-  const { length } = bytes;
-  const want = (await klog.inspect(bytes)).text;
-  class Lies extends Uint8Array {
-    /** @override */
-    get buffer() {
-      return new ArrayBuffer(1);
-    }
-    /** @override */
-    get byteOffset() {
-      return 1;
-    }
-    /** @override */
-    get byteLength() {
-      return 3;
-    }
-    /** @override @returns {number} */
-    get length() {
-      throw new Error("no");
-    }
-  }
-  assert.equal((await klog.inspect(Lies.from(bytes))).text, want);
-
-  const growing = /** @type {any} */ (ArrayBuffer);
-  const memory = new growing(length, { maxByteLength: 4 * length });
-  new Uint8Array(memory).set(bytes);
-  const views = [new Uint8Array(memory, 0, length), new Uint16Array(memory, 2, 8),
-    new DataView(memory, 0, length)];
-  const all = new Uint8Array(memory);
-  assert.equal((await klog.inspect(all)).text, want);
-  memory.resize(1);
-  for (const view of views) {
-    const error = await refusal(klog.inspect(view));
-    assert.deepEqual([error.code, error.field], ["usage", "bytes"]);
-    assert.match(error.message, /not detached, got \[object (Uint8Array|Uint16Array|Data)/);
-  }
-  assert.match((await klog.inspect(all)).text, /size 1;/);
-  memory.resize(length);
-  new Uint8Array(memory).set(bytes);
-  assert.equal((await klog.inspect(new Uint8Array(memory, 0, length))).text, want);
-});
-
 test("more than the limit is refused before anything is copied", async () => {
   const error = await refusal(klog.inspect(new Uint8Array(2 ** 30 + 1)));
   assert.deepEqual([error.code, error.field, error.message], ["failed", "bytes",
