@@ -106,7 +106,6 @@ async function load(program, url, stall, onProgress) {
     const code = response.headers.has("content-encoding") ? "not-wasm" : "network";
     throw klogError(code, `${url}: ${messageOf(error)}`, { url });
   }
-  if (fileType === "gzip") return compile(await gunzip(bytes), program, url);
   if (error || bytes.length < Math.max(program.size, MAGIC.length)) {
     const of = program.size ? ` of ${program.size}` : "";
     throw klogError("cut-short", `${url} is truncated: got ${bytes.length}${of} bytes`,
@@ -235,21 +234,7 @@ export async function compile(bytes, program, url, unpacker = new Unpacker()) {
 }
 
 /**
- * Decompresses a body that was gzipped twice, or sent without Content-Encoding.
- * @param {Uint8Array<ArrayBuffer>} compressed
- */
-async function gunzip(compressed) {
-  if (typeof DecompressionStream !== "function") return compressed;
-  try {
-    const stream = new Blob([compressed]).stream().pipeThrough(new DecompressionStream("gzip"));
-    return new Uint8Array(await new Response(stream).arrayBuffer());
-  } catch {
-    return compressed; // reported later as a compile error
-  }
-}
-
-/**
- * Detects a file's type from its first bytes: "wasm", "lzma", "gzip" or "empty".
+ * Detects a file's type from its first bytes: "wasm", "lzma" or "empty".
  *
  * Throws a KlogError for anything else.
  * @param {Uint8Array} head
@@ -259,7 +244,6 @@ function sniffType(head, url) {
   const { length } = head;
   if (length === 0) return "empty";
   if (isLzma(head)) return "lzma";
-  if (head[0] === 0x1f && head[1] === 0x8b) return "gzip";
   if (head.subarray(0, MAGIC.length).every((byte, i) => byte === MAGIC[i])) return "wasm";
   const text = new TextDecoder().decode(head);
   if (HTML.test(text)) throw htmlError(url);

@@ -73,8 +73,8 @@ test("there is no connection", async ({ page, site }) => {
 
 for (const [name, fault] of Object.entries({
   "has a charset in its type": typed("application/wasm; charset=utf-8"),
-  "is gzip and not declared so": (answer) =>
-    ({ ...answer, body: gzipSync(answer.body, { level: 1 }) }),
+  "is gzipped by the host": (answer) => withHeader("content-encoding", "gzip")(
+    { ...answer, body: gzipSync(answer.body, { level: 1 }) }),
   "takes longer than the stall timeout": (answer) => ({ ...answer, dripMs: 0.35 * STALL_MS }),
 })) {
   test(`the module ${name}, and runs`, async ({ page, site }) => {

@@ -17,6 +17,7 @@ const [path, bytes] = [...built()].find(([name]) => /^assets\/klog\..*\.wasm$/.t
 
 const file = path.replace("assets/", "");
 const body = (make) => (answer) => ({ ...answer, body: make(answer.body) });
+const gzip = body((wasm) => gzipSync(wasm, { level: 1 }));
 
 const faults = [
   ["missing", missing, "missing"],
@@ -26,6 +27,7 @@ const faults = [
   ["half of it", half, "cut-short"],
   ["empty", empty, "empty"],
   ["something else", body(() => Buffer.from("PK\u0003\u0004 an archive")), "not-wasm"],
+  ["gzipped without Content-Encoding", gzip, "not-wasm"],
   ["damaged", body((wasm) => Buffer.from(wasm).fill(0xff, 8, 4000)), "not-wasm"],
 ];
 
@@ -45,15 +47,11 @@ for (const [name, fault, key] of faults) {
   });
 }
 
-ciTest("a host may gzip the packed module again, and need not say so", async (t) => {
+ciTest("a host may gzip the packed module, with Content-Encoding", async (t) => {
   const sha256 = createHash("sha256").update(bytes).digest("hex");
-  const again = body((wasm) => gzipSync(wasm, { level: 1 }));
-  const declared = (answer) => ({ ...again(answer), headers: { "content-encoding": "gzip" } });
-  for (const fault of [again, declared]) {
-    const site = await serve();
-    t.after(site.close);
-    site.spoil(/\.wasm$/, fault);
-    const module = await loadModule({ url: site.url + path, size: bytes.length, sha256 });
-    assert.ok(WebAssembly.Module.exports(module).some(({ name }) => name === "run"));
-  }
+  const site = await serve();
+  t.after(site.close);
+  site.spoil(/\.wasm$/, (answer) => ({ ...gzip(answer), headers: { "content-encoding": "gzip" } }));
+  const module = await loadModule({ url: site.url + path, size: bytes.length, sha256 });
+  assert.ok(WebAssembly.Module.exports(module).some(({ name }) => name === "run"));
 });

@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { createServer } from "node:http";
 import { after, before, test } from "node:test";
-import { gzipSync } from "node:zlib";
 
 import { isKlogError } from "../../runtime/error.js";
 import { loadModule } from "../../runtime/loader.js";
@@ -67,12 +66,10 @@ function changed(at) {
   return bytes;
 }
 
-test("the program is taken where its sum is the one that is wanted, packed or not", async () => {
-  for (const sent of [program, gzipSync(program)]) {
-    assert.ok(await load(sent) instanceof WebAssembly.Module);
-    assert.ok(await load(sent, { sha256: sha256.toUpperCase() }) instanceof WebAssembly.Module);
-    assert.deepEqual(asked, ["GET"]);
-  }
+test("the program is taken where its sum is the one that is wanted", async () => {
+  assert.ok(await load(program) instanceof WebAssembly.Module);
+  assert.ok(await load(program, { sha256: sha256.toUpperCase() }) instanceof WebAssembly.Module);
+  assert.deepEqual(asked, ["GET"]);
 });
 
 test("one byte changed is refused, compile as it may", async () => {
@@ -81,7 +78,6 @@ test("one byte changed is refused, compile as it may", async () => {
   await assert.rejects(WebAssembly.compile(changed(9)));
   for (const at of [harmless, 9, 8, 11]) {
     await refuses(load(changed(at)), "integrity");
-    await refuses(load(gzipSync(changed(at))), "integrity");
   }
   const longer = new Uint8Array([...program, 0, 2, 1, 0x61]);
   assert.ok(await WebAssembly.compile(longer));
