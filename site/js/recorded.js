@@ -29,6 +29,5 @@ const isSaved = () => Boolean(serviceWorkers()?.controller);
  */
 async function read(path) {
   const bytes = await fetchFile(new URL(path, document.baseURI).href);
-  const isGzip = bytes[0] === 0x1f; // unless the host's Content-Encoding has had it unpacked
-  return JSON.parse(isGzip ? await gunzip(bytes) : new TextDecoder().decode(bytes));
+  return JSON.parse(await gunzip(bytes));
 }

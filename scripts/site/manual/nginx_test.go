@@ -73,7 +73,7 @@ var servedFiles = []struct {
 	{"assets/site.css", "text/css", immutable, true},
 	{"assets/site.js", "text/javascript", immutable, true},
 	{"assets/klog.wasm", "application/wasm", immutable, false},
-	{"assets/runs/tea.json.gz", "application/octet-stream", immutable, false},
+	{"assets/runs/tea.bin", "application/octet-stream", immutable, false},
 }
 
 func TestNginxServesTheSiteWithTheManualsBlock(t *testing.T) {

@@ -70,7 +70,7 @@ func TestAPageCarriesOnlyTheDataOfItsWidgets_CI(t *testing.T) {
 func TestAGuideHasARecordedRunOfEachScriptInEachLanguage(t *testing.T) {
 	pages := renderPage(t, testSteps, Assets{RunsDir: "runs/"})
 	for _, l := range langs {
-		name := regexp.MustCompile(`data-runs="(?:\.\./)?(runs/tea\.` + l.code + `\.\w+\.json\.gz)"`).
+		name := regexp.MustCompile(`data-runs="(?:\.\./)?(runs/tea\.` + l.code + `\.\w+\.bin)"`).
 			FindSubmatch(pages[l.dir+"index.html"])
 		if name == nil {
 			t.Fatalf("the %s page names no recording", l.code)

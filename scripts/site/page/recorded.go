@@ -70,9 +70,10 @@ func (g guideInLanguage) play() []byte {
 	return data
 }
 
-// addRuns adds a file with the JSON of some recorded runs, and returns its URL.
+// addRuns adds a file with the gzipped JSON of some recorded runs, and returns its URL. Its name
+// does not end in .gz, for which some hosts send Content-Encoding and others do not.
 func (l *layout) addRuns(name string, data []byte) string {
-	file := l.assets.RunsDir + name + "." + l.Lang + "." + output.Hash(data) + ".json.gz"
+	file := l.assets.RunsDir + name + "." + l.Lang + "." + output.Hash(data) + ".bin"
 	l.runs[file] = archive.GzipBest(data)
 	return l.Root + file
 }

@@ -140,7 +140,7 @@ for (const [path, width] of [["en/", 1366], ["", 320]]) {
   test(`at ${width} px both players have a still picture, and the cluster takes its exact place`,
     async ({ page, site }) => {
       const downloads = gate();
-      site.spoil(/\.wasm$|\.json\.gz$/, downloads.hold);
+      site.spoil(/\.wasm$|\.bin$/, downloads.hold);
       await page.setViewportSize({ width, height: 768 });
       await page.goto(`${site.url}${path}index.html`);
       await expect(page.locator("#playground-retry .shop").getByText("khao soi")).toBeVisible();
