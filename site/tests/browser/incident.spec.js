@@ -44,7 +44,7 @@ async function expectNoSecrets({ element }) {
 test("a wrong change explains nothing, and a fix brings the debrief", async ({ page, site }) => {
   const play = await openLesson({ page, site }, WITH_ONWARD);
   await expectTime(play, "12:00:25");
-  await play.button("incident.replay").click();
+  await play.button("incident.test").click();
   await expect(play.status).toHaveText(play.t("incident.unchanged"));
 
   await replayWith(play, "linger.ms", "0");
@@ -87,14 +87,14 @@ test("an author's Run shows no red for a fix that is untested", async ({ page, s
   const grey = await colourOf(page.getByText("at 12:00:50"));
   expect(await colourOf(missed)).not.toBe(grey);
   await changeOf(play, "Mailers").selectOption({ label: "2" });
-  await expect(play.button("run.run")).toBeVisible();
+  await expect(play.button("player.play")).toBeVisible();
   await expect(play.status).toHaveText(play.t("incident.shown.untested"));
   expect(await colourOf(missed)).toBe(grey);
 });
 
-test("Replay and the changes stay in place when the first run appears", async ({ page, site }) => {
+test("the button and the changes stay in place when the first run appears", async ({ page, site }) => {
   const play = await openLesson({ page, site }, EXAMPLE.replace('loading="lazy"', ""));
-  const places = async () => [await play.button("incident.replay").boundingBox(),
+  const places = async () => [await play.button("incident.test").boundingBox(),
     await changeOf(play, "Mailers").boundingBox()];
   await expect(page.getByRole("list", { name: "Your goal" })).toContainText("more than 12 s");
   const before = await places();
@@ -103,11 +103,11 @@ test("Replay and the changes stay in place when the first run appears", async ({
   expect(await places()).toEqual(before);
 });
 
-test("Replay takes a press while the first run is computed", async ({ page, site }) => {
+test("the test button takes a press while the first run is computed", async ({ page, site }) => {
   const play = await openLesson({ page, site }, EXAMPLE.replace('loading="lazy"', ""));
   await changeOf(play, "Mailers").selectOption({ label: "2" });
   // The page presses it, because the driver would wait for a disabled button.
-  await play.button("incident.replay").evaluate((replay) => {
+  await play.button("incident.test").evaluate((replay) => {
     const root = replay.getRootNode();
     new MutationObserver((_, observer) => {
       if (!root.querySelector(".test-bar progress")) return;
@@ -145,7 +145,7 @@ test("at 320 px nothing overflows, and the result comes into view", async ({ pag
   const play = await openLesson({ page, site }, EXAMPLE.replace('loading="lazy"', ""));
   await play.button("play.start").click();
   await expectTime(play, "12:00:25");
-  await expect(play.button("incident.replay")).toBeInViewport({ ratio: 1 });
+  await expect(play.button("incident.test")).toBeInViewport({ ratio: 1 });
   await replayWith(play, "linger.ms", "0");
   await expect(resultOf(play)).toBeFocused();
   await expect(resultOf(play)).toBeInViewport({ ratio: 1 });

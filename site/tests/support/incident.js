@@ -8,9 +8,6 @@ const manual = readFileSync(new URL("../../docs/exercises.md", import.meta.url),
 
 export const EXAMPLE = /^## Incidents\n[^]*?```html\n([^]*?)```/m.exec(manual)[1];
 
-/**
- * The course and an author's page have different labels for it.
- * @param {import("@playwright/test").Locator} element
- */
-export const testButtonOf = (element) => element.getByRole("button",
-  { name: new RegExp(`^(${text("en", "incident.test")}|${text("en", "incident.replay")})$`) });
+/** @param {import("@playwright/test").Locator} element */
+export const testButtonOf = (element) =>
+  element.getByRole("button", { name: text("en", "incident.test"), exact: true });

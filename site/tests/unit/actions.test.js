@@ -77,10 +77,9 @@ test("a menu stays on the first client if a peer is added before the engine has 
   assert.equal(all(bar.view(), "select")[0].props.value, "old");
 });
 
-test("the course's button says seek, and an author's keeps its released label", () => {
-  const labels = [{}, null].map((course) =>
-    all(barWithClients(course, ["replay"]).view(), "button")[0].children.at(-1).children[0]);
-  assert.deepEqual(labels, ["seek ไปต้น log", "อ่านใหม่ตั้งแต่ต้น"]);
+test("the button that appends a seek says so", () => {
+  const [button] = all(barWithClients(null, ["replay"]).view(), "button");
+  assert.equal(button.children.at(-1).children[0], "seek ไปต้น log");
 });
 
 test("only a broker that is off offers to be switched on", () => {

@@ -35,7 +35,7 @@ export const unplayedGoals = (goal) => [...goal.matchAll(/^\s*expect .*?\s#\s*(.
  */
 export function goalsView(t, { shown, original, lastReplay, isSolved }, clock, written) {
   const time = clock && timeText(clock.nowMs - clock.recording.startMs, written.clockMs);
-  const run = t(shown !== original ? "incident.run.replay" : "incident.run.original");
+  const run = t(shown !== original ? "incident.run.fix" : "incident.run.original");
   const moment = lastReplay ? `${run}, ${time}` : t("incident.at", { time });
   const isCompared = shown !== original && clock?.isAtEnd;
   const items = (shown?.incident?.goals ?? unplayedGoals(written.goal)).map((goal, i) => {

@@ -22,21 +22,11 @@ import { RunBar } from "./run-bar.js";
 import { IncidentSession } from "./session.js";
 
 /** @import { Source } from "../source/source.js" */
-/** @import { Call, Context, RecordedRun, Translate, View } from "../types.js" */
+/** @import { Call, Context, RecordedRun, View } from "../types.js" */
 /** @import { IncidentSource } from "./markup.js" */
 
 /** These are part of the key under which an incident without an id is saved. */
 const SAVED_AS = { controls: [], views: ["cluster", "evidence"] };
-
-/** An author's element keeps its released labels, because the author's text may quote them. */
-const COURSE_LABELS = new Map([
-  ["incident.replay", "incident.test"],
-  ["incident.run.replay", "incident.run.fix"],
-  ["run.run", "player.play"],
-]);
-
-/** @type {(t: Translate) => Translate} */
-const withCourseLabels = (t) => (key, values) => t(COURSE_LABELS.get(key) ?? key, values);
 
 /** @implements {View} */
 export class Incident {
@@ -64,7 +54,7 @@ export class Incident {
    */
   constructor(context, source) {
     const { host, course } = context;
-    const t = course ? withCourseLabels(translator(context.lang)) : translator(context.lang);
+    const t = translator(context.lang);
     const element = markupOf(host);
     const mistake = incidentMistake(t, element, source);
     if (mistake) throw klogError("usage", mistake.message, {}, mistake.attribute);

@@ -111,7 +111,7 @@ export class IncidentLayout {
       button(label, () => session.show(run), { "aria-pressed": run === shown });
     return h("div", { "class": "run-switch", "role": "group", "aria-label": t("incident.run") },
       option(t("incident.run.original"), original),
-      option(t("incident.run.replay"), lastReplay.answer));
+      option(t("incident.run.fix"), lastReplay.answer));
   }
 
   #actionsView() {

@@ -80,7 +80,7 @@ export class RunBar {
     return h("div", { class: "run-bar" },
       player.isPlaying
         ? button([icon("pause"), t("player.pause")], () => player.pause(), { class: "run" })
-        : button([icon("play"), t("run.run")], () => this.#run(), { class: "run" }),
+        : button([icon("play"), t("player.play")], () => this.#run(), { class: "run" }),
       speedMenu(t, SPEEDS, this.#speed, setSpeed),
       this.#track.view());
   }

@@ -41,7 +41,7 @@ export function testBarView(parts, options) {
       statusView(parts, options),
       stopButton(controller, hasProgress && controller.isBusy)),
     h("div", { class: "test-buttons" },
-      button(t("incident.replay"), options.test,
+      button(t("incident.test"), options.test,
         { class: "primary", part: "run", disabled: isDisabled }),
       button(countText(parts), options.showChanges,
         { "class": "tool changes-count", "aria-live": "polite" }),

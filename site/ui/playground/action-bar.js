@@ -166,9 +166,8 @@ export class ActionBar {
    */
   action(name, menu) {
     const { icon: iconName, fields: before } = controlOf(name);
-    const { source, context } = this.#parts;
-    const key = hasStage(source) && name === "restart" ? "play.restart-cleanly"
-      : context.course && name === "replay" ? "play.seek-start" : `play.${name}`;
+    const { source } = this.#parts;
+    const key = hasStage(source) && name === "restart" ? "play.restart-cleanly" : `play.${name}`;
     return h("span", { class: "action" }, menu, before.map((field) => this.field(field)),
       tool(iconName, this.t(key), () => this.press(name),
         { "aria-disabled": !this.isReady(name) }));
