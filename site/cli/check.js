@@ -167,7 +167,7 @@ async function checkPage(context, file) {
   const { page, lessons } = readPage(file);
   const { text, format } = page;
   const { isCommonMark, isVue } = format;
-  const { elements, quotes, unknown, fences, quoted, scriptTags } = lessons;
+  const { elements, quotes, unknown, fences, quoted } = lessons;
   const at = (/** @type {number} */ offset) => ({ file, line: lineAt(text, offset) });
 
   for (const { script, start } of fences) {
@@ -180,7 +180,7 @@ async function checkPage(context, file) {
     report.warn(at(offset), message);
   }
   if (format.isMDX) {
-    for (const { offset, message } of mdxErrors(page, [...elements, ...quotes], scriptTags)) {
+    for (const { offset, message } of mdxErrors(page, [...elements, ...quotes])) {
       report.error(at(offset), message);
     }
   }

@@ -15,17 +15,12 @@ const BLANK_LINE = /(?<=\S[ \t]*\n)[ \t]*\n\s*\S/;
 
 /**
  * Returns what makes a site's build fail.
- * @type {(page: Page, elements: Node[], scriptTags: number[]) => Pitfall[]}
+ * @type {(page: Page, elements: Node[]) => Pitfall[]}
  */
-export function mdxErrors({ file, text }, elements, scriptTags) {
+export function mdxErrors({ file, text }, elements) {
   const allowsComments = hasAbove(file, ...DOCUSAURUS); // which removes them by default
-  const isDefined = /^(import|export)\b[^<]*?\bSCRIPT\b/m.test(text);
-  return [
-    ...(isDefined ? [] : scriptTags).map((offset) => ({ offset,
-      message: "MDX takes <SCRIPT> for a component, which is not defined: write <script>" })),
-    ...elements.filter(({ closedBy }) => closedBy !== "never") // which is reported anyway
-      .flatMap(({ start }) => mdxRefusal(text, start, { allowsComments }) ?? []),
-  ];
+  return elements.filter(({ closedBy }) => closedBy !== "never") // which is reported anyway
+    .flatMap(({ start }) => mdxRefusal(text, start, { allowsComments }) ?? []);
 }
 
 /**

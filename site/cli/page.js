@@ -22,7 +22,6 @@ import { emptyStructure } from "./structure.js";
  * @property {Node[]} unknown
  * @property {Fence[]} fences those with a script
  * @property {number[]} quoted the offsets of tags in JavaScript's strings
- * @property {number[]} scriptTags the offsets of <SCRIPT> tags, which JSX takes for components
  * @property {string | undefined} lang
  */
 
@@ -49,7 +48,7 @@ export function findLessons(text, format) {
   const { frontMatter, codeBlocks, rawBlocks, prose } = structure;
   /** @type {Lessons} */
   const page = { elements: [], quotes: [], structure, escaped: [], unknown: [], fences: [],
-    quoted: [], scriptTags: [], lang: undefined };
+    quoted: [], lang: undefined };
 
   if (!format.isRST) {
     const code = codeBlocks.filter((block) => block.kind !== "indented" || !hasLesson(text, block));
@@ -111,9 +110,7 @@ function scan(page, text, searched, from, format) {
     } else if (string) {
       if (LESSON_TAG.test(string)) page.quoted.push(found.index + string.search(LESSON_TAG));
     } else if (format.hasExpressions && /^<[A-Z]\w*$/.test(tag)) {
-      // The author's own component, such as <KlogLesson>. Earlier releases of "Embed this" wrote
-      // <SCRIPT>, which is not meant as one.
-      if (tag === "<SCRIPT") page.scriptTags.push(found.index);
+      continue; // the author's own component, such as <KlogLesson>
     } else if (name === "klog-playground" || name === "klog-demo" || name === "klog-quote") {
       const element =
         parseElement(isMarkdown ? unquoted(text, found.index) : text, found.index, format);

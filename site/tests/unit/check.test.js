@@ -220,15 +220,11 @@ ciTest("a path that begins with a slash is below the base URL", () => {
 });
 
 ciTest("check reports what MDX would refuse or change, and only in MDX", () => {
-  const script = '<SCRIPT src="a.js"></SCRIPT>\n\n';
   const step = tag({}, '\n<p slot="step" data-run="send a">\n<b>Send</b> A.</p>\n');
   const pre = (lines) => tag({}, `\n<pre>\n${lines}\n</pre>\n`);
   check({
-    "script.mdx": [script + pre("send a"), /:1: MDX takes <SCRIPT> for a component/],
-    "defined.mdx": [`import SCRIPT from "./script.js";\n\n${script}`],
-    "code.mdx": [`\`${script.trim()}\``],
     "step.mdx": [step, /:3: MDX refuses <\/p> beside text/, /:2: note: MDX puts another <p>/],
-    "step.md": [script + step],
+    "step.md": [step],
     "comment.mdx": [pre("send a\n# b"), /:4: warning: MDX takes this # for Markdown/],
     "blank.mdx": [pre("send a\n\nsend b"), /:4: warning: MDX joins/],
     "literal.mdx": [pre("{`send a\n\n# b`}")],
