@@ -732,9 +732,8 @@ export interface Reason<Code extends string> {
 
 /**
  * The row type of each table in a story's state. A field with a table's name in the singular, such
- * as `replica`, contains the id of a row in that table. Optional fields appear only in a script
- * with transactions, and may be added to a row later. Later releases may add tables, fields and
- * values.
+ * as `replica`, contains the id of a row in that table. Optional fields appear only where they
+ * apply, and may be added to a row later. Later releases may add tables, fields and values.
  */
 export interface StoryTables {
   /** The participants. Ids look like "broker:A" and "producer:till". */
@@ -830,6 +829,8 @@ export interface StoryTables {
     journey?: string;
     /** True if its producer was killed before its callback ran. */
     abandoned?: boolean;
+    /** True if the application has sent it although the log already had the same record. */
+    sentAgain?: boolean;
   };
   /** A record stored at an offset of one replica. `batch` is null once it has left the file. */
   copies: {
@@ -970,6 +971,8 @@ export interface StoryTables {
      * than once, at any offset.
      */
     repeated: boolean;
+    /** True if it was repeated only because of a seek or a reset. */
+    replayed?: boolean;
     /** True if a restart resumed after it although it was never processed. */
     skipped: boolean;
     /** True if the consumer was sent it, and dropped it because its transaction had aborted. */

@@ -1,7 +1,6 @@
 // Who appears in a recording, and which marks it needs. The layout depends on this, and never on
 // the moment.
 
-import { isSecondSend } from "./repeats.js";
 import { CLIENT_ICONS } from "./shapes.js";
 import { SQUEEZE, fitAmong, measure } from "./text.js";
 
@@ -216,7 +215,7 @@ export class Cast {
       this.busy.add(topicOf(set.partition));
     }
     if (table === "lags") this.highestLag = Math.max(this.highestLag, Number(set.lag ?? 0));
-    if (table === "records" && isSecondSend(set)) this.uses.add("duplicates");
+    if (table === "records" && set?.sentAgain) this.uses.add("duplicates");
     if (table === "producers") this.transactional.add(id);
     if (table === "senders" && set.sendsDeadLetters) this.deadLetterProducers.add(id);
     if (table === "assignments" && set.partition) {

@@ -6,7 +6,6 @@ import { isRemoved } from "./columns.js";
 import { ageOf } from "./lessons.js";
 import { cell, tintOf } from "./marks.js";
 import { part } from "./parts.js";
-import { isSecondSend } from "./repeats.js";
 import { label, rect } from "./shapes.js";
 import { isSentAgain, standingWord } from "./status.js";
 
@@ -53,7 +52,7 @@ function smallLineOf({ state, cast, showsSequences }, copy) {
  */
 function duplicateWord(t, { state, cast, logs }, copy) {
   if (copy.duplicate) return t("stage.cell.duplicate");
-  if (!cast.uses.has("fail") && !isSecondSend(state.records.get(copy.record))) return "";
+  if (!cast.uses.has("fail") && !state.records.get(copy.record)?.sentAgain) return "";
   const copies = logs.find(({ id }) => id === copy.replica)?.copies.values() ?? [];
   return isSentAgain(state, copy, [...copies]) ? t("stage.cell.resent") : "";
 }

@@ -4,7 +4,6 @@ import { h } from "../dom.js";
 import { flagsOf, lineUp, positionFlag } from "./flags.js";
 import { clamp, rightOf } from "./geometry.js";
 import { flag } from "./marks.js";
-import { isReplayed } from "./repeats.js";
 import { label, rect } from "./shapes.js";
 import { measure } from "./text.js";
 
@@ -34,7 +33,7 @@ export function unreadOf({ replicas, partitions }, { partition, position }) {
  */
 function repeatedSpans({ reads, records }, partition) {
   const offsets = [...reads.values()]
-    .filter((read) => read.repeated && !isReplayed(read))
+    .filter((read) => read.repeated && !read.replayed)
     .filter(({ record }) => records.get(record)?.partition === partition)
     .map(({ offset }) => Number(offset)).sort((a, b) => a - b);
   /** @type {[number, number][]} */

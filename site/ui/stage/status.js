@@ -5,7 +5,6 @@ import { hindranceOf } from "./conditions.js";
 import { around } from "./geometry.js";
 import { withoutNumber } from "./marks.js";
 import { missedBy } from "./missed.js";
-import { isReplayed, isSecondSend } from "./repeats.js";
 import { eventsSinceRestart } from "./restart.js";
 import { glyph, label, rect } from "./shapes.js";
 import { measure } from "./text.js";
@@ -233,7 +232,7 @@ export function standingWord(t, { totals, records }, { record, standing }) {
  */
 export function isSentAgain({ records }, copy, copies) {
   const { producer, key, value } = records.get(copy.record) ?? {};
-  return isSecondSend(records.get(copy.record)) || copies.some(({ record, offset, standing }) => {
+  return records.get(copy.record)?.sentAgain || copies.some(({ record, offset, standing }) => {
     const earlier = records.get(record);
     if (!earlier?.exception || record === copy.record || standing === "lost") return false;
     return Number(offset) < Number(copy.offset) && earlier.producer === producer
@@ -345,7 +344,7 @@ function work(t, moment, id) {
   /** @type {(name: string, colour: string, records?: string[]) => Words | null} */
   const count = (name, colour, records = []) => about(t, moment,
     namesRecords ? `stage.reader.${name}` : `stage.status.${name}`, colour, records);
-  const isHarmed = reads.some((read) => read.repeated && !isReplayed(read));
+  const isHarmed = reads.some((read) => read.repeated && !read.replayed);
   // With transactions, only the log and the SMS show whether work was right or has done harm.
   const doneColour = uses.has("transactions") ? "ink" : "same";
   const repeatColour = isHarmed && doneColour === "same" ? "differs" : doneColour;

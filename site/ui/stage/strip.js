@@ -7,7 +7,6 @@ import { middleOf, rightOf } from "./geometry.js";
 import { tintOf } from "./marks.js";
 import { missedBy } from "./missed.js";
 import { part } from "./parts.js";
-import { isReplayed } from "./repeats.js";
 import { eventsSinceRestart } from "./restart.js";
 import { DOTTED, glyph, label, line, rect } from "./shapes.js";
 import { SQUEEZE, measure } from "./text.js";
@@ -118,7 +117,7 @@ export function marksOf(moment, id, strip) {
     if (read?.polled) return { kind: "polled", record, tint: tintOf(recording, record) };
     if (read?.skipped) return { kind: "skipped", record };
     if (read?.dropped && times === 0) return { kind: "dropped", record };
-    if (times > 1) return { kind: isReplayed(read) ? "replayed" : "repeated", record, times };
+    if (times > 1) return { kind: read?.replayed ? "replayed" : "repeated", record, times };
     if (times === 0) return undefined;
     const first = reads.find((each) => each.record === record && each.processed > 0);
     if (first !== read) return { kind: "again", record };
