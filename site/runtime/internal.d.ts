@@ -79,7 +79,8 @@ export interface ScriptProgress {
 /** Called now and then during a long script. */
 export type Monitor = (progress: ScriptProgress) => void;
 
-// A page may host an older copy of the worker script, so the messages keep their released names.
+// `worker-url` names an author's own copy of the worker script, which may be of another version.
+// So both sides must go on understanding these messages.
 export type ToHost =
   | { type: "open"; program: WasmSource; stallMs: number; steps: number; maxMemory?: number }
   | { type: "call"; id: number; method: Method; args: unknown[] };

@@ -75,7 +75,7 @@ export interface Saved {
   bytes: number;
   /** every file that the reader wants is there */
   isWhole: boolean;
-  /** the size of each part that the reader has not asked for; earlier releases do not send it */
+  /** the size of each part that the reader has not asked for; an old saved course omits it */
   leftOut?: [part: Part, bytes: number][];
 }
 

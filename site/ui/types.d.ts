@@ -15,7 +15,7 @@ export type Translate = (key: string, values?: object) => string;
 export type State = "idle" | "loading" | "running" | "same" | "own" | "differs" | "solved"
   | "stopped" | "failed";
 
-/** The result of a task. `words`, the status text, is a released name. */
+/** The result of a task. `words` is the status text, which `klog-result` has under that name. */
 export interface Outcome {
   state: State;
   words: string;

@@ -147,7 +147,7 @@ export class Demo {
     this.clear();
     this.checkNames();
     const { options } = this.input();
-    // The released result is the Thai output, whatever the page shows.
+    // The element's `result` is documented as the Thai output, whatever the page shows.
     const translated = await this.callShown(options, call);
     const thai = lang === "th" ? { ...translated } : await callDemo(engine, demo, options, call);
     delete thai.story;
