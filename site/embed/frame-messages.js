@@ -6,7 +6,7 @@
  * Any page may frame this one, so a message has nothing that the reader has typed.
  * @param {KlogFrameMessage} message
  */
-export const tellParent = (message) => window.parent.postMessage(message, "*");
+const tellParent = (message) => window.parent.postMessage(message, "*");
 
 /** Posts the page's height, now and whenever it changes. */
 export function postHeight() {

@@ -45,7 +45,7 @@ function travel(pill, wire) {
  * @param {Scene} scene
  * @param {number} from
  */
-export function pillsOf(scene, from) {
+function pillsOf(scene, from) {
   const { recording, cast, state, count, layout } = scene;
   // A load's records have only numbers, and a lesson's wires have no room for a name.
   const hasNames = !cast.uses.has("load") && layout.portraits.size === 0;

@@ -11,7 +11,7 @@ import { confine } from "./cards.js";
 /** @typedef {{ count: number, h: number, gap: number, between: number }} Strips their heights */
 
 /** On a narrow stage a chip passes through the gap over each strip. */
-export const CHIP_GAP = 30;
+const CHIP_GAP = 30;
 /** A narrow stage keeps this much at its right for the consumers' wires. */
 export const GUTTER = 20;
 /** A producer's card: its width on a wide stage, and its height on a narrow one. */
