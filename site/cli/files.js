@@ -123,7 +123,7 @@ function hasLessonTag(file) {
   try {
     if (isOurs || !statSync(file).isFile()) return false;
     const head = Buffer.from(readBytes(file, 1));
-    return head.includes(0) ? head.includes("<klog-", 0, "utf16le")
+    return head.includes(0) ? head.includes("<\0k\0l\0o\0g\0-")
       : LESSON_TAG.test(decodePage(readBytes(file)));
   } catch {
     return false; // nor could a site's build read it

@@ -48,7 +48,7 @@ export function readQuotes(page, lessons, blocks) {
     const notElement = whyNotElement(page, lessons, tag);
     const { source, block, unread, isCommandKnown } = readQuote(blocks, tag, previous);
     const tagErrors = notElement ? [] : [...unclosed(tag, page.format), ...markupErrors(tag)];
-    const isRefused = page.format.isMDX && mdxErrors(page, [tag], []).length > 0;
+    const isRefused = page.format.isMDX && mdxErrors(page, [tag]).length > 0;
     const followsMistake = previous?.isTagSound === false || lessons.unknown
       .some(({ start }) => start < tag.start && start > (previous?.tag.start ?? -1));
     const isTagSound = !notElement && !isRefused && tagErrors.length === 0

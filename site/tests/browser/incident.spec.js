@@ -92,7 +92,7 @@ test("an author's Run shows no red for a fix that is untested", async ({ page, s
   expect(await colourOf(missed)).toBe(grey);
 });
 
-test("the button and the changes stay in place when the first run appears", async ({ page, site }) => {
+test("the button and the changes stay put when the first run appears", async ({ page, site }) => {
   const play = await openLesson({ page, site }, EXAMPLE.replace('loading="lazy"', ""));
   const places = async () => [await play.button("incident.test").boundingBox(),
     await changeOf(play, "Mailers").boundingBox()];
