@@ -79,7 +79,7 @@ test("a wrong change explains nothing, and a fix brings the debrief", async ({ p
   await expectSolved(play);
 });
 
-test("an author's Run shows no red for a fix that is untested", async ({ page, site }) => {
+test("an author's incident shows no red for a fix that is untested", async ({ page, site }) => {
   const play = await openLesson({ page, site }, EXAMPLE);
   const missed = page.getByRole("img", { name: "Missed" }).first();
   const colourOf = (locator) => locator.evaluate((node) => getComputedStyle(node).color);
