@@ -18,7 +18,7 @@ const set = (name, option) => ({ element }) =>
 /** By lesson: what the last picture says, and the moves. A string is a control's button. */
 const EXERCISES = {
   "primer": [/accounts processes tea and rice/,
-    "seek-start", "poll", "process", choose("member", "accounts"), "poll", "process"],
+    "replay", "poll", "process", choose("member", "accounts"), "poll", "process"],
   "09-partitions": [/rice and cancel in that order/, "poll", "add-partition"],
   "05-offsets": [/has committed past rice/,
     "poll", "process", "consumer", "poll", "process", "send", "poll", "commit", "consumer"],

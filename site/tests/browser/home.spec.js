@@ -253,7 +253,7 @@ test("solving the first lesson marks the route, until progress is cleared",
     await flagged("route.start").click();
     const exercise = playgroundOf(page.locator("#playground-exercise-log"));
     await exercise.element.scrollIntoViewIfNeeded();
-    await exercise.press("seek-start", "poll", "process");
+    await exercise.press("replay", "poll", "process");
     await exercise.field("combobox", "member").selectOption("accounts");
     await exercise.press("poll", "process");
 
