@@ -78,7 +78,7 @@ export async function check(engine, args) {
   for (const file of [...files.filter((each) => !isScript(each)), ...files.filter(isScript)]) {
     try {
       if (isFolder(file)) warnOfLink(report, file, files);
-      else if (!named.has(file) && !CHECKED.test(file)) warnOfUnknownKind(report, file);
+      else if (!named.has(file) && !CHECKED.test(file)) await warnOfUnknownKind(context, file);
       else if (!isScript(file)) await checkPage(context, file);
       else if (!context.parts.has(resolve(file))) await checkScriptFile(context, file);
     } catch (error) {
@@ -139,19 +139,20 @@ function warnOfLink(report, link, files) {
     `not checked, because ${link} is a link to a folder: name that folder too`);
 }
 
-/** @type {(report: Report, file: string) => void} */
-function warnOfUnknownKind(report, file) {
-  const text = decodePage(readBytes(file));
+/** @type {(context: Context, file: string) => Promise<void>} */
+async function warnOfUnknownKind({ engine, report }, file) {
+  const text = await decodePage(engine, readBytes(file));
   report.warn({ file, line: lineAt(text, text.search(LESSON_TAG)) }, "not checked, because this " +
     "kind of file is unknown: check the built page, or name the file to have it read as HTML");
 }
 
 /**
+ * @param {Context} context
  * @param {string} file
- * @returns {{ page: Page, lessons: Lessons }}
+ * @returns {Promise<{ page: Page, lessons: Lessons }>}
  */
-function readPage(file) {
-  const text = decodePage(readBytes(file));
+async function readPage({ engine }, file) {
+  const text = await decodePage(engine, readBytes(file));
   const format = formatOf(file);
   const lessons = findLessons(text, format);
   return { page: { file, text, lang: lessons.lang, format }, lessons };
@@ -163,8 +164,8 @@ function readPage(file) {
  */
 async function checkPage(context, file) {
   const { report } = context;
-  if (context.updates) await updateQuotes(context, readPage(file));
-  const { page, lessons } = readPage(file);
+  if (context.updates) await updateQuotes(context, await readPage(context, file));
+  const { page, lessons } = await readPage(context, file);
   const { text, format } = page;
   const { isCommonMark, isVue } = format;
   const { elements, quotes, unknown, fences, quoted } = lessons;

@@ -6,6 +6,8 @@ import {
 import { createRequire } from "node:module";
 import { basename, dirname, join, relative, resolve } from "node:path";
 
+import { callDecode } from "../runtime/calls.js";
+
 /**
  * Where an author's site is.
  * @typedef {object} Site
@@ -124,7 +126,7 @@ function hasLessonTag(file) {
     if (isOurs || !statSync(file).isFile()) return false;
     const head = Buffer.from(readBytes(file, 1));
     return head.includes(0) ? head.includes("<\0k\0l\0o\0g\0-")
-      : LESSON_TAG.test(decodePage(readBytes(file)));
+      : LESSON_TAG.test(Buffer.from(readBytes(file)).toString());
   } catch {
     return false; // nor could a site's build read it
   }
@@ -193,14 +195,17 @@ export function fileAt(url, page, { root, base }) {
 export const normalizeLineEndings = (text) => text.replace(/\r\n?/g, "\n");
 
 /**
- * Decodes a page as UTF-8, and makes every line end in \n.
+ * Decodes a page as the engine does a scenario file, and makes every line end in \n.
  *
- * Errors: it has a zero byte, as UTF-16 does. Its lessons would go unnoticed.
+ * Errors: its text has a zero byte, as UTF-16 without a byte order mark does. Its lessons would go
+ * unnoticed.
+ * @param {import("../runtime/calls.js").Caller} engine
  * @param {Uint8Array} bytes
  */
-export function decodePage(bytes) {
-  if (bytes.includes(0)) {
+export async function decodePage(engine, bytes) {
+  const text = await callDecode(engine, bytes);
+  if (text.includes("\0")) {
     throw new Error("it has a zero byte, so its encoding may be UTF-16: save it as UTF-8");
   }
-  return normalizeLineEndings(new TextDecoder().decode(bytes));
+  return normalizeLineEndings(text);
 }

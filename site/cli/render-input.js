@@ -52,11 +52,11 @@ function read(path) {
   }
 }
 
-/** @param {string} file */
-function readText(file) {
+/** @type {(engine: Caller, file: string) => Promise<string>} */
+async function readText(engine, file) {
   const bytes = read(file);
   try {
-    return decodePage(bytes);
+    return await decodePage(engine, bytes);
   } catch (error) {
     throw new Error(`${file}: ${reasonOf(error)}`, { cause: error });
   }
@@ -64,7 +64,7 @@ function readText(file) {
 
 /** @type {(engine: Caller, file: string, id: string | undefined) => Promise<Input>} */
 async function readPage(engine, file, id) {
-  const text = readText(file);
+  const text = await readText(engine, file);
   const { elements, lang } = findLessons(text, formatOf(file));
   const element = choose(elements.filter(({ tag }) => tag === "klog-playground"), file, id);
   const name = `${file}:${lineAt(text, element.start)}`;

@@ -6,7 +6,7 @@ import {
   realpathSync, renameSync, rmSync, statSync, writeFileSync,
 } from "node:fs";
 
-import { decodePage } from "./files.js";
+import { normalizeLineEndings } from "./files.js";
 
 /** @typedef {{ start: number, end: number, text: string }} Edit */
 
@@ -18,9 +18,11 @@ import { decodePage } from "./files.js";
  */
 export function rewriteFile(file, text, edits) {
   const bytes = readFileSync(file);
-  if (decodePage(bytes) !== text) throw new Error("it has changed during the check");
   if (!isUtf8(bytes)) throw new Error("save it as UTF-8 first");
   const original = bytes.toString();
+  if (normalizeLineEndings(original.replace(/^\ufeff/, "")) !== text) {
+    throw new Error("it has changed during the check");
+  }
 
   let changed = original;
   for (const edit of edits.toReversed()) {

@@ -122,7 +122,7 @@ export async function callOutline(engine, script) {
 }
 
 /**
- * Decodes a scenario file: UTF-8, or UTF-16 with a byte order mark. Invalid bytes become U+FFFD.
+ * Decodes a file: UTF-8, or UTF-16 with a byte order mark. Invalid bytes become U+FFFD.
  * @param {Caller} engine
  * @param {Uint8Array} bytes
  * @returns {Promise<string>}

@@ -128,17 +128,18 @@ test("each kind of file in a folder is checked as strictly as a named one", () =
   assert.equal(status, 1);
 });
 
-test("a page in UTF-16 is an error, and a script in src may be in UTF-16", () => {
+test("a page or a script in UTF-16 is read if it has a byte order mark", () => {
   const little = (text) => Buffer.from(text, "utf16le");
   const right = tag({ script: "send a" });
   const refused = /:1: cannot be checked: .* may be UTF-16: save it as UTF-8/;
   const undecodable = /:1: .*Save it as UTF-8/;
   check({
-    "little.md": [little(`\ufeff${right}`), refused],
-    "big.html": [little(`\ufeff${right}`).swap16(), refused],
+    "little.md": [little(`\ufeffชา\r\n\r\n${tag({ script: "sned a" })}`), /:3: .*sned/],
+    "big.html": [little(`\ufeff${right}`).swap16()],
     "no-mark.md": [little(right), refused],
-    "little.njk": [little(`\ufeff${right}`), refused],
-    "big.njk": [little(`\ufeff${right}`).swap16(), refused],
+    "cut.md": [little(`\ufeff${right}`).subarray(0, -1), refused],
+    "little.njk": [little(`\ufeff${right}`), /:1: warning: not checked/],
+    "big.njk": [little(`\ufeff${right}`).swap16(), /:1: warning: not checked/],
     "utf16.html": [tag({ src: "utf16.txt" })],
     "utf16.txt": [little("\ufeffsend ชา\r\n\r\nexpect log=a\r\n"), /:3: log: expected a, got ชา/],
     "cut.html": [tag({ src: "cut.txt" }), undecodable],

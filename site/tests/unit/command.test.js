@@ -11,8 +11,7 @@ import { ciTest } from "../support/tier.js";
 
 const scenario = (name) =>
   readFileSync(new URL(`../../content/scenarios/${name}`, import.meta.url));
-const windows = (text) => `\ufeff${text}`.replaceAll("\n", "\r\n");
-const utf16 = (text) => Buffer.from(windows(text), "utf16le");
+const utf16 = (text) => Buffer.from(`\ufeff${text}`.replaceAll("\n", "\r\n"), "utf16le");
 
 function folderOf(files) {
   const folder = makeFolder();
@@ -63,7 +62,7 @@ ciTest("check accepts right lessons, and takes nothing else for one", () => {
     "public/a.th.txt": scenario("lost-ack.th.txt"),
     "part.klog": "resend",
     "node_modules/other/index.html": wrong,
-    "page.html": windows(`<html lang="th"><!-- ${wrong} --><script>'${wrong}'</script>
+    "page.html": utf16(`<html lang="th"><!-- ${wrong} --><script>'${wrong}'</script>
       <a title='${wrong}'></a><KLOG-DEMO demo=dedup seq="7..9"></klog-demo>
       <klog-playground src="/a.klog?v=1" expected="a.th.txt"></klog-playground>
       <klog-playground setup="send &quot;a&lt;b&quot;&#10;wait 1s" src="part.klog">

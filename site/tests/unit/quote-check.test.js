@@ -245,7 +245,8 @@ ciTest("--update leaves all but stale numbers alone, says why, and fails", () =>
       quote([offset], BARE), /by hand/],
     "latin1.html": [Buffer.concat([Buffer.from([0xe9]),
       Buffer.from(`<pre>base_offset   99</pre>${TAG}`)]), /cannot be updated: save it as UTF-8/],
-    "utf16.md": [Buffer.from(`\ufeff${quote(linesWith(99))}`, "utf16le"), /may be UTF-16/],
+    "utf16.md": [Buffer.from(`\ufeff${quote(linesWith(99))}`, "utf16le"),
+      /cannot be updated: save it as UTF-8/],
   };
   const folder = folderOf(textsOf(pages));
   const { status, stdout, stderr } = kaenLog(folder, "check", ".", "--update");
