@@ -123,7 +123,7 @@ func TestHelpShowsEveryFlagWithItsBoundsAndDefault(t *testing.T) {
 					}
 				}
 			}
-			if !strings.Contains(text, GoldenCommand(spec)) {
+			if !strings.Contains(text, cliargs.GoldenCommand(spec)) {
 				t.Errorf("help of %s has no example", c)
 			}
 		}
@@ -132,7 +132,7 @@ func TestHelpShowsEveryFlagWithItsBoundsAndDefault(t *testing.T) {
 
 func TestTheExampleInHelpPrintsTheGoldenOutput(t *testing.T) {
 	for _, spec := range demo.Specs() {
-		words := strings.Fields(GoldenCommand(spec))
+		words := strings.Fields(cliargs.GoldenCommand(spec))
 		if r := Run(words[1:], Env{}); string(r.Stdout) != golden.Text(spec.GoldenName) {
 			t.Errorf("%v: %+v", words, r)
 		}

@@ -73,6 +73,3 @@ func commandHelp(spec demo.Spec) string {
 }
 
 func usageLine(spec demo.Spec) string { return syntaxOf(spec).Usage() }
-
-// GoldenCommand returns the command line that prints a demo's golden output, in memory.
-func GoldenCommand(spec demo.Spec) string { return cliargs.GoldenCommand(spec) }

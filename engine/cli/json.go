@@ -4,7 +4,6 @@ import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
 	"kaenlog/engine/internal/demojson"
-	"kaenlog/engine/internal/text/jsonenc"
 )
 
 // AppendRun appends the one shape of a run as JSON, on one line without a line ending:
@@ -26,7 +25,3 @@ func AppendItems(dst []byte, visit func(v inspect.Visitor)) []byte {
 	visit(r)
 	return r.buf
 }
-
-// AppendString appends a JSON string. Invalid UTF-8 becomes U+FFFD, and unprintable characters are
-// escaped.
-func AppendString(dst []byte, s string) []byte { return jsonenc.AppendString(dst, s) }

@@ -34,9 +34,9 @@ type Flag struct {
 	Use      string // replaces the generated text of Allowed
 }
 
-// AcksFlag returns the flag for required acks. It accepts any int16, since the refusal of other
+// acksFlag returns the flag for required acks. It accepts any int16, since the refusal of other
 // values is the broker's to show.
-func AcksFlag(help string) Flag {
+func acksFlag(help string) Flag {
 	return Flag{Name: "acks", JSON: "acks", Default: "1", Golden: "1", Acks: true,
 		Min: math.MinInt16, Max: math.MaxInt16, Use: "0, 1 or all", Help: help}
 }

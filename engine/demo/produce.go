@@ -20,7 +20,7 @@ func init() {
 			GoldenName: "03-produce",
 			Summary:    "trace a Produce request, from its bytes to the response",
 			Flags: []Flag{
-				AcksFlag("acks for the \"offsets\" section; all is the same as -1"),
+				acksFlag("acks for the \"offsets\" section; all is the same as -1"),
 				{Name: "batches", JSON: "batches", Kind: KindInt, Default: "3", Golden: "3",
 					Min: 1, Max: 64, Help: "number of batches to send in the \"offsets\" section"},
 				{Name: "truncate-tail", JSON: "truncateTail", Kind: KindBool, Default: "false",
