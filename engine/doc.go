@@ -126,14 +126,18 @@
 //
 // # The other packages
 //
-// kerr has Kafka's error codes, and trace the events of a run. crashfs is a file system that knows
-// what a power cut keeps. inspect checks, repairs and salvages log directories, including Kafka's,
-// and codec compresses and decompresses records. cli is the command line over the demos, scenario
-// and inspect, and democli is its part for the demos alone. demo/golden holds what the demos print;
-// no program that prints may import it.
+// kerr has Kafka's error codes, and trace the events of a run. layout names the fields of a frame
+// or a batch, for the views of their bytes. crashfs is a file system that knows what a power cut
+// keeps. inspect checks, repairs and salvages log directories, including Kafka's, and codec
+// compresses and decompresses records. cli is the command line over the demos, scenario and
+// inspect, and democli is its part for the demos alone. demo/golden holds what the demos print; no
+// program that prints may import it. internal/experiment has the lessons' experiments on resending
+// a batch and on cutting a log.
 //
-// picture, power, resend and cut draw or run single experiments of the course. They are frozen:
-// they keep working, and new code does not use them.
+// # What other programs may import
+//
+// partition, batch, vfs, scenario, kafkaapi and demo are supported, with the types that they
+// expose. The other packages may change in any release.
 //
 // # What is not here
 //
