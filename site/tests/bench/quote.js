@@ -8,7 +8,8 @@ import { slowProxy } from "./slow-network.js";
 /** @import { Site } from "../support/server.js" */
 
 const MARKUP = {
-  "klog-quote": '<pre>base_offset   7</pre><klog-quote run="klog dedup-demo --resend"></klog-quote>',
+  "klog-quote":
+    '<pre>base_offset   7</pre><klog-quote run="klog dedup-demo --resend"></klog-quote>',
   "klog-demo": '<klog-demo demo="dedup" section="resend"></klog-demo>',
 };
 

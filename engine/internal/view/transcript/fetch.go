@@ -130,7 +130,8 @@ func (h *hiddenRecords) add(r event.FetchedRecord, wantsJSON bool) bool {
 		h.markers.Add(itoa(r.Offset))
 	} else if r.IsDropped {
 		h.dropped++
-		if h.values.Add(literal.Quote(r.Value)); wantsJSON {
+		h.values.Add(literal.Quote(r.Value))
+		if wantsJSON {
 			h.json.Add(recordJSON(r.Offset, r.Key, r.Value))
 		}
 	}

@@ -93,7 +93,8 @@ func (w *Writer) settledKafka() {
 			w.printFetchEnded(ended.Fetch)
 		}
 	}
-	switch w.setField("news", all); {
+	w.setField("news", all)
+	switch {
 	case isWait:
 		w.printSummary()
 	case !st.printsNews || len(st.text) > st.printed:

@@ -309,7 +309,8 @@ func (w *Writer) showPartitions() error {
 func (w *Writer) logColumns(l *model.Log) ([]string, error) {
 	var values syntax.List
 	for c := range l.Values() {
-		if values.Add(literal.Quote(c.Record.Value)); w.overflows(values.Len()) {
+		values.Add(literal.Quote(c.Record.Value))
+		if w.overflows(values.Len()) {
 			break
 		}
 	}
