@@ -10,8 +10,12 @@ import (
 // Do runs a demo. If o.Dir is empty, the demo runs in memory and fsys may be nil. Otherwise o.Dir
 // is a directory in fsys, which must be missing, empty, or hold only an earlier demo's files.
 //
-// Errors: ErrForeign and ErrRunning, which leave the directory unchanged; ErrClaim; the engine's.
+// Errors: *FlagError, ErrForeign and ErrRunning, which leave the directory unchanged; ErrClaim; the
+// engine's.
 func Do(spec Spec, fsys vfs.FS, o Options) (*Run, error) {
+	if err := spec.validate(o); err != nil {
+		return nil, err
+	}
 	e := newEnv(o, narratorFor(o))
 	if o.Dir == "" {
 		return e.runInMemory(spec)
@@ -35,14 +39,20 @@ func Do(spec Spec, fsys vfs.FS, o Options) (*Run, error) {
 //
 // Errors: as for Do. The file system's contents are then undefined.
 func DoAlone(spec Spec, fsys vfs.FS, o Options) (*Run, error) {
+	if err := spec.validate(o); err != nil {
+		return nil, err
+	}
 	return newEnv(o, narratorFor(o)).run(spec, fsys, defaultDir)
 }
 
 // DoInMemory runs a demo on a new in-memory hackpadfs, whatever o.Dir says, and builds no story. A
 // program that calls only this function links about half as much code as one that calls Do.
 //
-// Errors: ErrClaim; the engine's.
+// Errors: *FlagError; ErrClaim; the engine's.
 func DoInMemory(spec Spec, o Options) (*Run, error) {
+	if err := spec.validate(o); err != nil {
+		return nil, err
+	}
 	return newEnv(o, noNarrator{}).runInMemory(spec)
 }
 

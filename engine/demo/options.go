@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"fmt"
 	"strconv"
 
 	"kaenlog/engine/internal/text/option"
@@ -38,6 +39,21 @@ func (s Spec) Parse(given []Set) (Options, error) {
 		o.set(f, v)
 	}
 	return o, nil
+}
+
+// validate checks options that a caller has filled in. A field may be left at zero.
+func (s Spec) validate(o Options) error {
+	for _, f := range s.Flags {
+		v := o.value(f)
+		if v == (Options{}).value(f) {
+			continue
+		}
+		_, _, err := s.check(Set{f.Name, fmt.Sprint(v)})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // set stores a flag's value in its field.
