@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
+	"kaenlog/scripts/site/linebreak"
 	"kaenlog/scripts/testtier"
 )
 
@@ -29,8 +30,9 @@ func TestDemosContainTheGoldenTextOfThePagesLanguage_CI(t *testing.T) {
 			}
 		}
 		flag := map[string]string{"en": " --lang en"}[l.code]
+		command := linebreak.Command("--pid 1000 --seq 7..9 --resend --now-ms 1700000000000" + flag)
 		wants(t, page, `<klog-demo demo="dedup" preview `, "</klog-demo>", `<details class="native">`,
-			"--pid 1000 --seq 7..9 --resend --now-ms 1700000000000"+flag+"</code>")
+			string(command)+"</code>")
 	}
 }
 
