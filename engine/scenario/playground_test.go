@@ -250,7 +250,7 @@ func TestEveryReadyButtonRunsAndGivesWhatPlayDoes_CI(t *testing.T) {
 			if name == "tear" { // only the reader's number decides whether it fits
 				continue
 			}
-			got = pressButton(t, script, name, request{"broker": broker.Name})
+			got = pressButton(t, script, name, request{"broker": broker.Name, "wholeSteps": "true"})
 			if got.Refusal != "" || got.Exit != 0 || got.FirstNew != strings.Count(script, "\n") {
 				t.Fatalf("%s after\n%s%s %v", name, script, got.Refusal, got.Errors)
 			}

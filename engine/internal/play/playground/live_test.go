@@ -161,7 +161,7 @@ func TestALostSessionIsReplayed(t *testing.T) {
 	for name, lose := range map[string]func(*page){
 		"a new worker":      func(p *page) { p.engine = New(nil) },
 		"another element":   func(p *page) { p.engine([]byte("send tea"), nil) },
-		"a dropped answer":  func(p *page) { p.engine([]byte(p.Script), edit("run")) },
+		"a dropped answer":  func(p *page) { p.call(edit("run")) },
 		"a different story": func(p *page) { p.Events++ },
 	} {
 		p := open(t, shop, nil)
@@ -240,7 +240,7 @@ func TestASettingCannotMakeARunTooLongToReplay(t *testing.T) {
 // secondsAfter returns a function that runs ten more seconds with two presses, after some minutes.
 func secondsAfter(t testing.TB, minutes int) func() {
 	engine, script := New(nil), fmt.Sprintf("%swait %dm\n", shop, minutes)
-	_, session := engine([]byte(script), nil)
+	_, session := engine([]byte(script), request{"wholeSteps": "true"})
 	p := &page{t: t, engine: engine, reply: reply{Script: script, Events: session.StoryEvents()}}
 	return func() {
 		for text := range strings.SplitSeq(strings.Repeat("run;", 10)+"load rate=9;load rate=10", ";") {
