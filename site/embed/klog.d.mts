@@ -24,6 +24,8 @@ export interface ProduceOptions {
   lang?: OptionValue;
   /** Include `story` in the result. Default: false. */
   story?: OptionValue;
+  /** Include `files` in the result. Default: false. */
+  files?: OptionValue;
 }
 
 /** Options of `dedupDemo`. */
@@ -42,6 +44,8 @@ export interface DedupOptions {
   lang?: OptionValue;
   /** Include `story` in the result. Default: false. */
   story?: OptionValue;
+  /** Include `files` in the result. Default: false. */
+  files?: OptionValue;
 }
 
 /** Options of `recoveryDemo`. */
@@ -54,6 +58,8 @@ export interface RecoveryOptions {
   lang?: OptionValue;
   /** Include `story` in the result. Default: false. */
   story?: OptionValue;
+  /** Include `files` in the result. Default: false. */
+  files?: OptionValue;
 }
 
 /** A value from a run. Integers above 2^53 - 1 are decimal strings. */
@@ -93,12 +99,22 @@ export interface RunShape {
   story?: Story;
 }
 
+/** A file that a run wrote. */
+export interface RunFile {
+  /** The path below the run's directory, with slashes, such as "idem/00000000000000000000.log". */
+  name: string;
+  /** The file's contents, in a buffer of their own. */
+  bytes: Uint8Array;
+}
+
 /** The result of `produceDemo`, `dedupDemo` or `recoveryDemo`. */
 export interface DemoResult extends RunShape {
   /** The output as text. */
   text: string;
   /** The output as UTF-8 bytes. */
   bytes: Uint8Array;
+  /** Present with the `files` option: the logs' files as `--dir` leaves them, sorted by name. */
+  files?: RunFile[];
   elapsedMs: number;
 }
 
@@ -462,6 +478,8 @@ export interface PlayOptions {
   lang?: OptionValue;
   /** Include `story` in the result. Default: false. */
   story?: OptionValue;
+  /** Include `files` in the result. Default: false. */
+  files?: OptionValue;
   /** Commands to run after the script, one per line. The goal is met if they all succeed. */
   goal?: OptionValue;
 }
@@ -1214,6 +1232,8 @@ export interface PlayShape {
 export interface PlayResult extends PlayShape {
   /** The transcript as UTF-8 bytes. */
   bytes: Uint8Array;
+  /** Present with the `files` option: what `klog play --export` writes, sorted by name. */
+  files?: RunFile[];
   /** The error messages, one per line. */
   stderr: string;
   elapsedMs: number;

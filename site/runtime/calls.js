@@ -6,7 +6,7 @@ import { plainEntries, callUserCode, parseCallOptions } from "./arguments.js";
 
 /** @import { CallOptions, CommandResult, DemoResult } from "../embed/klog.mjs" */
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "../embed/klog.mjs" */
-/** @import { InspectResult, PlayResult, PlayShape, RunShape } from "../embed/klog.mjs" */
+/** @import { InspectResult, PlayResult, PlayShape, RunFile, RunShape } from "../embed/klog.mjs" */
 /** @import { PlaygroundAnswer, PlaygroundRequest, Refusal } from "./internal.js" */
 /** @import { Outline, ReplicaPlace, StoredBatch } from "./internal.js" */
 /** @import { Engine } from "./engine.js" */
@@ -31,9 +31,9 @@ const LONE_SURROGATE = /\p{Surrogate}/u;
 export async function callDemo(engine, name, options = {}, call = {}) {
   const values = validateOptions(options);
   const callOptions = parseCallOptions(call);
-  const { json, bytes, elapsedMs } = await engine.call("demo", [name, values], callOptions);
+  const { json, bytes, files, elapsedMs } = await engine.call("demo", [name, values], callOptions);
   const shape = /** @type {RunShape} */ (parseJSON(json));
-  return { ...shape, text: decode(bytes), bytes, elapsedMs };
+  return { ...shape, text: decode(bytes), bytes, ...filesField(files), elapsedMs };
 }
 
 /**
@@ -88,8 +88,18 @@ export async function callPlay(engine, script, options = {}, call = {}) {
   const values = validateOptions(options);
   const callOptions = parseCallOptions(call);
   const result = await engine.call("play", [scriptBytes(script), values], callOptions);
-  const { json, bytes, stderr = "", elapsedMs } = result;
-  return { .../** @type {PlayShape} */ (parseJSON(json)), bytes, stderr, elapsedMs };
+  const { json, bytes, files, stderr = "", elapsedMs } = result;
+  const shape = /** @type {PlayShape} */ (parseJSON(json));
+  return { ...shape, bytes, ...filesField(files), stderr, elapsedMs };
+}
+
+/**
+ * Returns a result's `files` property, if the engine sent any. It sends each file's properties in
+ * no fixed order.
+ * @param {RunFile[] | undefined} files
+ */
+function filesField(files) {
+  return files && { files: files.map(({ name, bytes }) => ({ name, bytes })) };
 }
 
 /**
@@ -145,21 +155,6 @@ export async function callBatch(engine, script, steps, place, call) {
   const args = [scriptBytes(script), { ...place, steps }];
   const { json } = await engine.call("playground", args, call);
   return parseJSON(json);
-}
-
-/**
- * Plays a scenario and returns its partition's files.
- *
- * Errors: a KlogError with code "failed" if the script does not parse.
- * @param {Caller} engine
- * @param {string} script
- * @param {CallOptions} call
- */
-export async function callFiles(engine, script, call) {
-  const { json, bytes } = await engine.call("files", [scriptBytes(script)], call);
-  let end = 0;
-  return /** @type {{ name: string, size: number }[]} */ (parseJSON(json)).map(({ name, size }) =>
-    ({ name, data: bytes.slice(end, end += size) }));
 }
 
 /**

@@ -78,6 +78,7 @@ export function createHostFor(post, createRuntime, load) {
       const elapsedMs = performance.now() - startTime;
       const transfer = [answer.bytes.buffer];
       if (typeof answer.json !== "string") transfer.push(answer.json.buffer);
+      for (const file of answer.files ?? []) transfer.push(file.bytes.buffer);
       post({ type: "answer", id, answer, elapsedMs }, transfer);
     } catch (error) {
       post({ type: "rejection", id, error: serializeError(error) });

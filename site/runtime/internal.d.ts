@@ -109,7 +109,7 @@ export interface DemoSpec {
 }
 
 /** The exports of the lessons' wasm module. */
-export type LessonMethod = "demo" | "run" | "play" | "playground" | "files" | "inspect"
+export type LessonMethod = "demo" | "run" | "play" | "playground" | "inspect"
   | "experiment" | "check" | "playLine" | "runDemo" | "parseDemo";
 /** An export of the lessons' module, the audit's, the HTTP API or the inspector. */
 export type Method = LessonMethod | "audit" | "workshop" | "fetch" | "report" | "batches" | "batch"
@@ -121,6 +121,7 @@ export interface RawAnswer {
   bytes: Uint8Array;
   exit?: number;
   stderr?: string;
+  files?: import("../embed/klog.mjs").RunFile[];
 }
 
 /** The functions that Go registers on its global object. */
@@ -129,7 +130,6 @@ export interface Exports {
   run(line: string | readonly string[]): Promise<RawAnswer>;
   play(script: Uint8Array, options: object): Promise<RawAnswer>;
   playground(script: Uint8Array, request: object): Promise<RawAnswer>;
-  files(script: Uint8Array): Promise<RawAnswer>;
   check(exercise: object): Promise<RawAnswer>;
   /** read returns a file's bytes, or why it cannot; so this call cannot go to a worker */
   playLine(words: string[], read: (path: string) => Uint8Array | string): Promise<RawAnswer>;

@@ -31,6 +31,7 @@ type Result struct {
 	Text   []byte // what klog would have printed on standard output
 	Exit   int
 	Stderr string
+	Files  []demo.File // what the run wrote, sorted by name; nil without the option "files"
 }
 
 // New makes an API with an empty file system.
@@ -41,7 +42,8 @@ func Version() string { return cli.Version }
 
 // Demo runs the demo of that name: as a function ("produceDemo"), as in the run's shape
 // ("produce") or as a command ("produce-demo"). Options are named as in JavaScript
-// ("nowMs") or on the command line ("now-ms"); of one given twice the last counts.
+// ("nowMs") or on the command line ("now-ms"); of one given twice the last counts. They are the
+// demo's flags, and "files".
 //
 // Errors: *Error, always. Nothing has run when its code is usage or invalid-option.
 func (a *API) Demo(name string, given []demo.Set) (res Result, err error) {
@@ -49,30 +51,24 @@ func (a *API) Demo(name string, given []demo.Set) (res Result, err error) {
 	if !ok {
 		return Result{}, unknownDemo(name)
 	}
-	a.alone(func() {
-		run, runErr := a.run(spec, given)
-		if runErr != nil {
-			err = runErr
-			return
-		}
-		res = Result{JSON: cli.AppendRun(nil, run), Text: []byte(run.Text())}
-	})
+	a.alone(func() { res, err = a.run(withFilesFlag(spec), given) })
 	return res, err
 }
 
 // run runs a demo for a call that is alone.
-func (a *API) run(spec demo.Spec, given []demo.Set) (*demo.Run, *Error) {
-	run, err := a.once(spec, given)
+func (a *API) run(spec demo.Spec, given []demo.Set) (Result, error) {
+	res, err := a.once(spec, given)
 	for a.again && err == nil {
-		run, err = a.once(spec, given)
+		res, err = a.once(spec, given)
 	}
 	if a.meter.isSpent() { // whatever the engine made of it
-		return nil, &Error{Name: ErrorName, Code: CodeBudget, Message: errSpent.Error(), cause: err}
+		return Result{}, &Error{Name: ErrorName, Code: CodeBudget, Message: errSpent.Error(),
+			cause: err}
 	}
 	if err != nil {
-		return nil, errorOf(spec, err)
+		return Result{}, errorOf(spec, err)
 	}
-	return run, nil
+	return res, nil
 }
 
 // Run does what a command line says, as the native klog would; argv comes without the word
@@ -118,19 +114,41 @@ func (a *API) alone(call func()) {
 
 func (a *API) env() cli.Env { return cli.Env{Place: a.place} }
 
-func (a *API) once(spec demo.Spec, given []demo.Set) (*demo.Run, error) {
+func (a *API) once(spec demo.Spec, given []demo.Set) (Result, error) {
+	values, err := spec.Read(given)
+	if err != nil {
+		return Result{}, err
+	}
 	o, err := spec.Parse(given)
 	if err != nil {
-		return nil, err
+		return Result{}, err
 	}
-	if o.Dir != "" {
-		return a.env().DemoInDir(spec, o)
-	}
-	memory, err := a.memory()
+	run, fsys, dir, err := a.do(spec, o)
 	if err != nil {
-		return nil, err
+		return Result{}, err
 	}
-	return demo.DoAlone(spec, memory, o)
+	res := Result{JSON: cli.AppendRun(nil, run), Text: []byte(run.Text())}
+	if values.Bool(filesFlag.Name) {
+		res.Files, err = demo.ReadFiles(fsys, dir)
+	}
+	return res, err
+}
+
+// do runs a demo, and returns where its files are, as demo.ReadFiles takes it.
+func (a *API) do(spec demo.Spec, o demo.Options) (run *demo.Run, _ vfs.FS, dir string, _ error) {
+	if o.Dir == "" {
+		memory, err := a.memory()
+		if err == nil {
+			run, err = demo.DoAlone(spec, memory, o)
+		}
+		return run, memory, "", err
+	}
+	run, err := a.env().DemoInDir(spec, o)
+	if err != nil {
+		return nil, nil, "", err
+	}
+	fsys, dir, err := a.place(o.Dir)
+	return run, fsys, dir, err
 }
 
 // memory makes a file system whose calls count.

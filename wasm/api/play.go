@@ -6,12 +6,12 @@ import (
 	"kaenlog/engine/scenario"
 )
 
-var playSpec = demo.Spec{Flags: cli.PlayFlags()}
+var playSpec = withFilesFlag(demo.Spec{Flags: cli.PlayFlags()})
 
 // Play plays a scenario as klog play does, and returns its output in both formats. The options are
-// cli.PlayFlags. An error in the script is in the Result.
+// cli.PlayFlags and "files". An error in the script is in the Result.
 //
-// Errors: *Error with code invalid-option.
+// Errors: *Error with code invalid-option, or failed if the files cannot be read.
 // Concurrency: any number of calls at once.
 func Play(script []byte, given []demo.Set) (Result, error) {
 	v, err := playSpec.Read(given)
@@ -19,6 +19,12 @@ func Play(script []byte, given []demo.Set) (Result, error) {
 		return Result{}, errorOf(playSpec, err)
 	}
 	s := scenario.Play(script, cli.PlayOptions(v, true))
-	return Result{JSON: s.JSON(), Text: []byte(s.Text()), Exit: s.Exit(),
-		Stderr: cli.PlayErrors("script", s)}, nil
+	res := Result{JSON: s.JSON(), Text: []byte(s.Text()), Exit: s.Exit(),
+		Stderr: cli.PlayErrors("script", s)}
+	if v.Bool(filesFlag.Name) { // last, since it ends the session
+		if res.Files, err = sessionFiles(s); err != nil {
+			return Result{}, errorOf(playSpec, err)
+		}
+	}
+	return res, nil
 }

@@ -1,10 +1,12 @@
 // The panel that downloads the script and the segment files that it writes.
 
-import { callFiles } from "../../runtime/calls.js";
+import { callPlay } from "../../runtime/calls.js";
+import { klogError } from "../../runtime/error.js";
 import { CODE, Disclosure, button, statusLine, stopButton } from "../controls.js";
 import { h } from "../dom.js";
 import { download } from "../export.js";
 
+/** @import { RunFile } from "../../embed/klog.mjs" */
 /** @import { Uses } from "./types.js" */
 
 export class Downloads {
@@ -15,7 +17,7 @@ export class Downloads {
     this.#parts = parts;
     this.panel = new Disclosure(parts.context.update);
     this.exporter = parts.context.addController();
-    /** @type {{ script: string, list: Awaited<ReturnType<typeof callFiles>> } | null} */
+    /** @type {{ script: string, list: RunFile[] } | null} */
     this.files = null;
   }
 
@@ -28,7 +30,12 @@ export class Downloads {
     const { t, context, session: { script } } = this.#parts;
     const list = this.files?.script === script ? this.files.list : null;
     const prepare = () => exporter.run(async (call) => {
-      this.files = { script, list: await callFiles(context.engine, script, call) };
+      const run = await callPlay(context.engine, script, { files: true }, call);
+      if (run.exit === 2) {
+        const [{ line, column, message }] = run.errors;
+        throw klogError("failed", `${line}:${column}: ${message}`);
+      }
+      this.files = { script, list: run.files ?? [] };
       return { state: "idle", words: t("play.files-ready") };
     });
     return h("div", { class: "task" },
@@ -36,8 +43,8 @@ export class Downloads {
         button(t("play.download-script"), () => download("scenario.klog", script)),
         button(t("play.download-files"), prepare), stopButton(exporter)),
       (list || exporter.state !== "idle") && statusLine(exporter),
-      h("ul", { class: "files" }, list?.map(({ name, data }) => h("li", null,
-        button(name, () => download(name, data), { class: "link", ...CODE }), " ",
-        t("play.size", { size: data.length })))));
+      h("ul", { class: "files" }, list?.map(({ name, bytes }) => h("li", null,
+        button(name, () => download(name, bytes), { class: "link", ...CODE }), " ",
+        t("play.size", { size: bytes.length })))));
   }
 }

@@ -17,7 +17,6 @@
 //	                                           stderr: string}>
 //	klog.play(bytes, options)      -> as inspect
 //	klog.playground(bytes, request) -> as inspect; see scenario.Playground
-//	klog.files(bytes)              -> Promise<{json: string, bytes: Uint8Array}>
 //	klog.check(exercise)           -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.playLine(words, read)     -> as run: "klog play", for the package's command
 //	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
@@ -27,6 +26,7 @@
 // The name is a demo's ("produce") or its function's ("produceDemo"), or an experiment's; options
 // are by JSON name; words are a command line as one string or as an array, without "klog".
 // Rejections are what package bridge says. The JSON of inspect may be large, and stays bytes.
+// With the option "files", demo and play also give files: [{name: string, bytes: Uint8Array}].
 package lesson
 
 import (
@@ -89,9 +89,6 @@ func Serve(more map[string]Handler) {
 	klog.Set("playground", bridge.Func("playground", func(args []js.Value) (any, error) {
 		return playground(answer, argument(args, 0), argument(args, 1))
 	}))
-	klog.Set("files", bridge.Func("files", func(args []js.Value) (any, error) {
-		return files(argument(args, 0))
-	}))
 	klog.Set("check", bridge.Func("check", func(args []js.Value) (any, error) {
 		return check(argument(args, 0))
 	}))
@@ -119,7 +116,7 @@ func runDemo(engine *api.API, name, options js.Value) (any, error) {
 	if err != nil {
 		return nil, crossing(err)
 	}
-	return bridge.Object(map[string]any{
+	return withFiles(result.Files, map[string]any{
 		"json":  string(result.JSON),
 		"bytes": bridge.Bytes(result.Text),
 	}), nil
@@ -208,7 +205,7 @@ func play(v, options js.Value) (any, error) {
 	if err != nil {
 		return nil, crossing(err)
 	}
-	return bridge.Object(map[string]any{
+	return withFiles(result.Files, map[string]any{
 		"json":   bridge.Bytes(result.JSON),
 		"bytes":  bridge.Bytes(result.Text),
 		"exit":   result.Exit,
@@ -236,27 +233,16 @@ func playground(
 	}), nil
 }
 
-// files plays a scenario and returns the partition's files: their names and sizes as JSON, and
-// their data concatenated. A script that stops at an error has the files that it left.
-func files(v js.Value) (any, error) {
-	script, err := bridge.BytesOf(v, func(int) error { return nil })
-	if err != nil {
-		return nil, err
+// withFiles returns an answer with these properties, and with the files unless they are nil.
+func withFiles(files []demo.File, properties map[string]any) js.Value {
+	if files != nil {
+		list := make([]any, len(files))
+		for i, f := range files {
+			list[i] = bridge.Object(map[string]any{"name": f.Name, "bytes": bridge.Bytes(f.Data)})
+		}
+		properties["files"] = list
 	}
-	session := scenario.Play(script, scenario.Options{})
-	if session.Exit() == cli.ExitWrong {
-		return nil, session.Errors()[0]
-	}
-	list, err := session.Files()
-	if err != nil {
-		return nil, err
-	}
-	items, data := make([][]byte, len(list)), make([][]byte, len(list))
-	for i, f := range list {
-		items[i], data[i] = cli.AppendObject(nil, "name", f.Name, "size", len(f.Data)), f.Data
-	}
-	json := "[" + string(bytes.Join(items, []byte(","))) + "]"
-	return bridge.Object(map[string]any{"json": json, "bytes": bridge.Bytes(data...)}), nil
+	return bridge.Object(properties)
 }
 
 // check returns the problems of an exercise, whose parts are the fields of an object.
