@@ -8,7 +8,7 @@ import { plainEntries, callUserCode, parseCallOptions } from "./arguments.js";
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "../embed/klog.mjs" */
 /** @import { InspectResult, PlayResult, PlayShape, RunFile, RunShape } from "../embed/klog.mjs" */
 /** @import { PlaygroundAnswer, PlaygroundRequest, Refusal } from "./internal.js" */
-/** @import { Outline, ReplicaPlace, StoredBatch } from "./internal.js" */
+/** @import { Outline, Recovery, ReplicaPlace, StoredBatch } from "./internal.js" */
 /** @import { Engine } from "./engine.js" */
 
 /** @typedef {Pick<Engine, "call">} Caller an engine, or a lazy wrapper around one */
@@ -155,6 +155,19 @@ export async function callBatch(engine, script, steps, place, call) {
   const args = [scriptBytes(script), { ...place, steps }];
   const { json } = await engine.call("playground", args, call);
   return parseJSON(json);
+}
+
+/**
+ * Recovers a copy of a damaged segment.
+ * @param {Caller} engine
+ * @param {Uint8Array} original
+ * @param {Uint8Array} damaged
+ * @param {{ name: string, files: string, from: number, to: number }} request the segment's path,
+ *   the run's paths with one on each line, and the positions between which to list fields
+ * @returns {Promise<Recovery>}
+ */
+export async function callRecovery(engine, original, damaged, request) {
+  return parseJSON((await engine.call("recovery", [original, damaged, request], {})).json);
 }
 
 /**

@@ -108,9 +108,34 @@ export interface DemoSpec {
   pictures: string[];
 }
 
+/** What recovery does to a damaged segment: see wasm/internal/recovery. */
+export interface Recovery {
+  /** of the damaged file, in bytes */
+  size: number;
+  /** its size after recovery */
+  kept: number;
+  /** false for an older segment, which recovery does not read */
+  isChecked: boolean;
+  batches: RecoveryBatch[];
+  /** of the original file, between the positions that were asked for */
+  fields: { name: string; pos: number; size: number; value: string }[];
+}
+
+/** A batch of the original file, or a rest of it that is no whole batch and so has no offsets. */
+export interface RecoveryBatch {
+  pos: number;
+  size: number;
+  first?: number | string;
+  last?: number | string;
+  /** the base offset in the damaged file, if it differs */
+  movedTo?: number | string;
+  state: "intact" | "moved" | "epoch" | "cut" | "torn" | "crc" | "length" | "magic" | "order"
+    | "header";
+}
+
 /** The exports of the lessons' wasm module. */
 export type LessonMethod = "demo" | "run" | "play" | "playground" | "inspect"
-  | "experiment" | "check" | "playLine" | "runDemo" | "parseDemo";
+  | "experiment" | "check" | "recovery" | "playLine" | "runDemo" | "parseDemo";
 /** An export of the lessons' module, the audit's, the HTTP API or the inspector. */
 export type Method = LessonMethod | "audit" | "workshop" | "fetch" | "report" | "batches" | "batch"
   | "sample";
@@ -130,6 +155,7 @@ export interface Exports {
   run(line: string | readonly string[]): Promise<RawAnswer>;
   play(script: Uint8Array, options: object): Promise<RawAnswer>;
   playground(script: Uint8Array, request: object): Promise<RawAnswer>;
+  recovery(original: Uint8Array, damaged: Uint8Array, request: object): Promise<RawAnswer>;
   check(exercise: object): Promise<RawAnswer>;
   /** read returns a file's bytes, or why it cannot; so this call cannot go to a worker */
   playLine(words: string[], read: (path: string) => Uint8Array | string): Promise<RawAnswer>;

@@ -1,4 +1,4 @@
-// A batch as named bytes, for the playground and the inspector.
+// A batch as named bytes, for the playground, the inspector and the Files tab.
 
 import { HEADER_SIZE } from "./batch-format.js";
 import { CODE } from "./controls.js";
@@ -37,7 +37,16 @@ const reveal = (heading) => requestAnimationFrame(() => {
 });
 
 /** @param {string} field */
-const groupOf = (field) => GROUPS.find(([, names]) => names.test(field))?.[0] ?? "payload";
+export const groupOf = (field) => GROUPS.find(([, names]) => names.test(field))?.[0] ?? "payload";
+
+/**
+ * A field's name, and what kind of field it is.
+ * @param {Translate} t
+ * @param {string} name
+ */
+export const fieldNameView = (t, name) =>
+  h("span", { class: "name" }, h("code", CODE, name), " ",
+    h("small", null, t(`bytes.${groupOf(name)}`)));
 
 /**
  * Returns the two digits of each byte of a field, as far as they are drawn.
@@ -57,8 +66,7 @@ const digitsOf = ({ hex, pos: start }, { pos, size }) =>
 const fieldView = (t, batch, { name, pos, value }, bytes) =>
   h("li", { "data-group": groupOf(name), "data-field": name,
     class: pos - batch.pos >= CRC_START && "covered" },
-  h("span", { class: "name" }, h("code", CODE, name), " ",
-    h("small", null, t(`bytes.${groupOf(name)}`))),
+  fieldNameView(t, name),
   h("span", { class: "value", translate: "no" }, shorten(value)),
   h("span", { class: "hex", ...CODE }, bytes));
 

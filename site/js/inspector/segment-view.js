@@ -1,6 +1,7 @@
 // Draws a segment's batches and damage in file order, and the bytes of a torn batch.
 
 import { range } from "../../ui/batch-format.js";
+import { blockView } from "../../ui/block-view.js";
 import { h } from "../../ui/dom.js";
 
 /** @import { FaultItem } from "../../embed/klog.mjs" */
@@ -33,11 +34,13 @@ export function blocksView(t, { pos: start, page: { batches, next } }, faults, s
     .filter(({ pos, size }) => size > 0 && pos >= start && pos < (next ?? Infinity)
       && !listed.some((batch) => batch.pos === pos));
   return h("div", { class: "blocks" }, [...listed, ...unreadable].sort((a, b) => a.pos - b.pos)
-    .map(({ pos, size, title, note, isBad }) => h("button", { type: "button", key: pos,
-      class: isBad ? "block is-bad" : "block", vars: { size: Math.min(size, 160) },
-      "aria-pressed": pos === selection.pos, onclick: () => selection.set(pos) },
-    h("span", null, h("b", null, title), " ", note), " ",
-    h("small", null, t("inspect.size", { size })))));
+    .map(({ pos, size, title, note, isBad }) => blockView({
+      title: [h("b", null, title), " ", note],
+      detail: t("inspect.size", { size }),
+      isBad,
+      isSelected: pos === selection.pos,
+      select: () => selection.set(pos),
+    }, { key: pos, vars: { size: Math.min(size, 160) } })));
 }
 
 /**

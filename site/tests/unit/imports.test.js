@@ -55,6 +55,11 @@ test("the player knows no session, lesson or cluster", () => {
   assert.deepEqual(importsBetween(/^ui\/player\//, /^ui\/(session|guide|source|cluster)\//), []);
 });
 
+test("the files panel knows no widget, session, player or page", () => {
+  const others = new RegExp(`^(js|embed)/|^ui/(${WIDGETS.join("|")}|session|player|stage)/`);
+  assert.deepEqual(importsBetween(/^ui\/files\//, others), []);
+});
+
 test("saved work knows nothing else, and alone uses the store", () => {
   assert.deepEqual(importsBetween(/^ui\/saved\//, /^(?!ui\/saved\/|ui\/checksum)/), []);
   assert.deepEqual(importsBetween(/^(?!ui\/saved\/)/, /^ui\/saved\/storage/), []);

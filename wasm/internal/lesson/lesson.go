@@ -17,6 +17,7 @@
 //	                                           stderr: string}>
 //	klog.play(bytes, options)      -> as inspect
 //	klog.playground(bytes, request) -> as inspect; see scenario.Playground
+//	klog.recovery(original, damaged, request) -> as check; see package recovery
 //	klog.check(exercise)           -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.playLine(words, read)     -> as run: "klog play", for the package's command
 //	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
@@ -88,6 +89,9 @@ func Serve(more map[string]Handler) {
 	answer := scenario.MonitoredPlayground(monitor)
 	klog.Set("playground", bridge.Func("playground", func(args []js.Value) (any, error) {
 		return playground(answer, argument(args, 0), argument(args, 1))
+	}))
+	klog.Set("recovery", bridge.Func("recovery", func(args []js.Value) (any, error) {
+		return recoverSegment(argument(args, 0), argument(args, 1), argument(args, 2))
 	}))
 	klog.Set("check", bridge.Func("check", func(args []js.Value) (any, error) {
 		return check(argument(args, 0))
