@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 
 import { emptyReason } from "../embed/empty-notice.js";
 import { callCheck, callDecode, callDemo, callOutline, callPlay } from "../runtime/calls.js";
-import { DEFAULT_DEMO, findDemo } from "../runtime/demos.js";
+import { DEFAULT_DEMO, findDemo, specOf } from "../runtime/demos.js";
 import { isKlogError, klogError } from "../runtime/error.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { translator } from "../ui/i18n.js";
@@ -150,9 +150,9 @@ async function checkDemo({ engine, report }, { file, text }, { props, places, st
   if (!demo) throw refuse("demo", Object.keys(demos));
   const sections = demo.sections.map(({ id }) => id);
   if (props.section && !sections.includes(props.section)) throw refuse("section", sections);
-  const flags = demo.flags.map(({ json, kind, golden }) => {
+  const flags = specOf(name).flags.map(({ json, isBool, golden }) => {
     const value = props[attributeOf(json)] ?? golden;
-    return [json, kind === "bool" ? isOn(value) : value.trim()];
+    return [json, isBool ? isOn(value) : value.trim()];
   });
   const run = await callDemo(engine, name, Object.fromEntries(flags));
   if (props.section && !run.sections.some(({ id }) => id === props.section)) {

@@ -2,11 +2,12 @@
 // runs them through the controller, renders them and dispatches their events.
 
 import { Controller, IDLE } from "../ui/controller.js";
-import { Disclosure, button, focusNearButton, statusLine, stopButton } from "../ui/controls.js";
+import { button, focusNearButton, statusLine, stopButton } from "../ui/controls.js";
 import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
+import { DemoCard } from "./demo-card.js";
 import { emit, emitError } from "./events.js";
 import { Poster, alertFallbackView, fallbackView } from "./fallback.js";
 import { availableHeight, onShown } from "./host-page.js";
@@ -31,7 +32,7 @@ import { Shadow } from "./shadow.js";
  * @property {(host: any) => object} input the detail of klog-run before the view has loaded
  * @property {(host: any) => boolean} showsView whether the view is needed before the first run
  * @property {(host: any) => boolean} [needsCluster] whether it has the cluster view
- * @property {boolean} [isDemo] the view has flags, and leaves the buttons to the component
+ * @property {boolean} [isDemo] its view fills a DemoCard
  */
 
 export class Component {
@@ -67,10 +68,7 @@ export class Component {
     this.isReady = false;
     this.isDirty = false;
     this.preloader = new Preloader(this);
-    this.flagsPanel = new Disclosure(() => {
-      this.showView();
-      this.update();
-    });
+    this.card = kind.isDemo ? new DemoCard(this) : null;
     this.moves = new Moves(this);
     this.poster = new Poster(() => this.update());
     onShown(host, () => this.fit());
@@ -130,7 +128,7 @@ export class Component {
 
   /** Loads the view if it is needed before a run. A busy controller is loading it already. */
   showView() {
-    const isNeeded = this.kind.showsView(this.host) || this.flagsPanel.isOpen;
+    const isNeeded = this.kind.showsView(this.host) || this.card?.areFlagsOpen;
     if (isNeeded && !this.view && !this.controller.isBusy) void this.requestView();
   }
 
@@ -184,7 +182,7 @@ export class Component {
       } },
       runningEngine: () => this.session?.engine?.rung ? this.session.engine : null,
       poster: () => this.posterView(),
-      controls: () => this.controls(),
+      card: this.card,
       addController: () => {
         const controller = this.createController(false);
         this.others.push(controller);
@@ -246,6 +244,7 @@ export class Component {
   invalidate() {
     const { controller } = this;
     this.result = null;
+    this.moves.forget();
     this.view?.clear();
     if (this.running && this.hasInput) this.stop();
     else if (!controller.isBusy) controller.set("idle");
@@ -256,6 +255,7 @@ export class Component {
     this.stop();
     this.invalidate();
     this.view?.reset();
+    this.card?.show(null);
     if (this.host.isConnected) this.showView();
   }
 
@@ -266,7 +266,6 @@ export class Component {
   explain(error) {
     const status = this.view?.explain?.(error) ?? null;
     if (status === null) return null;
-    this.flagsPanel.isOpen = true;
     this.render();
     // A run that a script started must not take the focus from elsewhere in the page.
     const field = this.root.querySelector("[aria-invalid=true]");
@@ -303,21 +302,13 @@ export class Component {
 
   render() {
     this.isDirty = false;
-    const { host, kind, controller, lang } = this;
+    const { host, controller, lang } = this;
     this.shadow.setState(controller.state);
     this.updateStyles();
-    const content = this.view?.render() ?? null;
-    const hasControls = kind.isDemo && !this.view?.placesControls || !content;
-    const poster = hasControls && this.posterView();
+    const content = this.card?.view() ?? this.playgroundView();
     const focused = this.root.activeElement;
     render(this.root, h("div", { role: "group", lang,
-      class: host.present ? "frame presenting" : "frame", "aria-label": this.label },
-    !content && alertFallbackView(host),
-    hasControls && this.controls(),
-    poster ? h("div", { class: "ui opening" }, poster) : !content && !setup.course
-      && h("p", { class: "ui paper" }, translator(lang)("run.unprinted")),
-    fallbackView(host, content === null),
-    content && h("div", { class: "ui" }, content)));
+      class: host.present ? "frame presenting" : "frame", "aria-label": this.label }, content));
     // The Stop button must not take the focus with it when a run ends.
     if (focused?.matches(".stop[hidden]")) {
       focusNearButton(focused);
@@ -332,7 +323,27 @@ export class Component {
   /** A module that is loaded on demand may bring a style sheet. */
   updateStyles() {
     const { views } = this;
-    this.shadow.setStyles([shellStyles, ...views ? [views.styles, ...views.loadedStyles()] : []]);
+    const ofViews = views ? [views.styles, ...views.loadedStyles()] : [];
+    this.shadow.setStyles([shellStyles, ...this.card?.styles ?? [], ...ofViews]);
+  }
+
+  /** A playground's view has its own buttons. Until it draws, the author's content shows. */
+  playgroundView() {
+    const { host } = this;
+    const content = this.view?.render() ?? null;
+    const poster = !content && this.posterView();
+    return [
+      !content && alertFallbackView(host),
+      !content && this.controls(),
+      poster ? h("div", { class: "ui opening" }, poster) : !content && this.unprintedView(),
+      fallbackView(host, content === null),
+      content && h("div", { class: "ui" }, content),
+    ];
+  }
+
+  /** Says on paper that the element has not run. The course's own content needs no such note. */
+  unprintedView() {
+    return !setup.course && h("p", { class: "ui paper" }, translator(this.lang)("run.unprinted"));
   }
 
   posterView() {
@@ -340,7 +351,7 @@ export class Component {
   }
 
   controls() {
-    const { controller, kind: { isDemo }, view } = this;
+    const { controller, view } = this;
     const t = translator(this.lang);
     const isRunning = this.running !== null;
     // The course's view puts the buttons elsewhere, so a press could be lost as it arrives.
@@ -352,11 +363,8 @@ export class Component {
       h("div", { part: "buttons", class: "row" },
         button(t("run.run"), () => this.run(),
           { part: "run", class: "primary", disabled: isRunning }),
-        stopButton(controller, isRunning, () => this.stop()),
-        isDemo && button(t("run.reset"), () => this.reset(), { part: "reset" })),
-      statusLine(controller, this.hint()),
-      isDemo && this.flagsPanel.render(t("run.flags"),
-        () => h("div", { part: "flags" }, view?.flags?.())));
+        stopButton(controller, isRunning, () => this.stop())),
+      statusLine(controller, this.hint()));
   }
 
   /** Makes the element scroll inside if its page would cut it off. */

@@ -16,6 +16,11 @@ export class Moves {
     this.opened = undefined;
   }
 
+  /** The view's input has changed, so the next move loads its steps again. */
+  forget() {
+    this.opened = undefined;
+  }
+
   next() {
     return this.make(({ hasNext, next }) => {
       if (hasNext) next();

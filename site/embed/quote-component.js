@@ -3,7 +3,8 @@
 
 import { Controller, IDLE } from "../ui/controller.js";
 import { focusNearButton } from "../ui/controls.js";
-import barStyles from "../ui/css/quote-bar.css";
+import barStyles from "../ui/css/bar.css";
+import quoteStyles from "../ui/css/quote-bar.css";
 import shellStyles from "../ui/css/shell.css";
 import { render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
@@ -47,12 +48,12 @@ export class QuoteComponent {
     this.script = null;
     /** @type {Quote | null} the view */
     this.quote = null;
-    /** @type {Views | null} the other elements' views, once Watch has loaded them */
+    /** @type {Views | null} the other elements' views, once Watch or Files has loaded them */
     this.views = null;
     /** @type {Engine | null} once klog-ready was dispatched */
     this.engine = null;
     this.controller = this.createController();
-    this.watchController = this.createController();
+    this.panelController = this.createController();
     /** @type {Promise<KlogQuoteResult | null> | null} */
     this.running = null;
     /** @type {KlogQuoteResult | null} */
@@ -66,9 +67,9 @@ export class QuoteComponent {
     this.isDirty = false;
   }
 
-  /** Whether Watch has started the whole engine, or is about to. */
+  /** Whether Watch or Files has started the whole engine, or is about to. */
   get usesEngine() {
-    return this.watchController.isBusy || this.views !== null;
+    return this.panelController.isBusy || this.views !== null;
   }
 
   /** @private */
@@ -148,13 +149,13 @@ export class QuoteComponent {
     return this.quote ??= new script.Quote({
       host: this.host,
       lang: this.lang,
-      watchController: this.watchController,
+      panelController: this.panelController,
       update: () => this.update(),
       run: () => this.run(),
       reset: () => this.reset(),
       invalidate: (status) => this.invalidate(status),
       reveal: () => this.reveal(),
-      loadPicture: (run, sections) => this.loadPicture(run, sections),
+      loadPanel: (request) => this.loadPanel(request),
     });
   }
 
@@ -225,25 +226,25 @@ export class QuoteComponent {
     return result;
   }
 
-  /** @private @type {QuoteContext["loadPicture"]} */
-  async loadPicture(run, sections) {
+  /** @private @type {QuoteContext["loadPanel"]} */
+  async loadPanel(request) {
     const { whole } = /** @type {QuoteSession} */ (this.session);
-    const outcome = await this.watchController.run(async (call) => {
+    const outcome = await this.panelController.run(async (call) => {
       /** @type {Required<Views>} */
       const views = this.views = await whole.load();
-      const context = { lang: this.lang, engine: whole, update: () => this.update() };
-      const picture = await views.demoPicture(context, run, sections,
-        { ...call, timeoutMs: this.host.timeout });
-      return { ...IDLE, picture };
+      const { host, lang } = this;
+      const context = { host, lang, engine: whole, update: () => this.update() };
+      const panel = await views.quotePanel(context, request, { ...call, timeoutMs: host.timeout });
+      return { ...IDLE, panel };
     });
-    return outcome?.picture ?? null;
+    return outcome?.panel ?? null;
   }
 
   stop() {
     const { controller, running } = this;
     const wasPreloading = controller.isBusy && !running;
     controller.stop();
-    this.watchController.stop();
+    this.panelController.stop();
     if (wasPreloading) controller.set("idle");
     if (running) this.quote?.clear();
     this.running = null;
@@ -283,8 +284,8 @@ export class QuoteComponent {
     const { controller, lang, quote, script, shadow, views, isAnnounced, marginAbove } = this;
     this.isDirty = false;
     shadow.setState(controller.state);
-    const pictureStyles = views ? [views.styles, ...views.loadedStyles()] : [];
-    shadow.setStyles([shellStyles, barStyles, ...pictureStyles, script?.styles ?? ""]);
+    const ofViews = views ? [views.styles, ...views.loadedStyles()] : [];
+    shadow.setStyles([shellStyles, barStyles, quoteStyles, ...ofViews, script?.styles ?? ""]);
     const focused = shadow.root.activeElement;
     render(shadow.root, barView({ lang, controller, quote, isAnnounced, marginAbove,
       isRunning: this.running !== null, run: () => this.run(), stop: () => this.stop() }));

@@ -22,7 +22,7 @@ export class QuoteSession {
   /** @param {Session} session */
   constructor(session) {
     const { quote, quoteIntegrity } = setup.files;
-    /** has the views and the whole engine, which Watch needs */
+    /** has the views and the whole engine, which Watch and Files need */
     this.whole = session;
     const load = setup.loadQuote ?? session.script(quote, quoteIntegrity);
     /** @type {() => Promise<QuoteScript>} */

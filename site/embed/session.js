@@ -14,7 +14,7 @@ import { loadScript } from "./script-loader.js";
 /** @typedef {typeof import("./client.js").client} Client */
 /** @typedef {typeof import("../ui/views.js").views} CommonViews */
 /** @typedef {Record<"demo" | "incident", CreateView>} OtherViews */
-/** @typedef {{ demoPicture: typeof import("../ui/demo/picture.js").demoPicture }} QuoteViews */
+/** @typedef {{ quotePanel: typeof import("../ui/demo/quote-panels.js").quotePanel }} QuoteViews */
 /**
  * @typedef {CommonViews & Partial<OtherViews & QuoteViews & Client & Pick<Context, "cluster">>}
  *   Views

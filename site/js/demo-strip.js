@@ -1,59 +1,84 @@
-// The line under a chapter's title: it runs the whole demo that is further down the page, and
-// repeats that element's verdict.
+// The line under a chapter's title. Its Run opens a card with the whole demo: in the place of the
+// story's picture, or on a phone in the place of the line.
 
-import { h, render } from "../ui/dom.js";
+import { button } from "../ui/controls.js";
+import { render } from "../ui/dom.js";
 import { find } from "./dom.js";
 
 /** @import { KlogDemoElement } from "../embed/element.mjs" */
-/** @import { Child } from "../ui/dom.js" */
 /** @import { Page } from "./course.js" */
+
+/** The states that the line reports. The card has the progress, the size and any error. */
+const VERDICTS = ["same", "differs", "own", "failed"];
 
 /**
  * @param {HTMLElement} strip
  * @param {Page} page
  */
-export function enableDemoStrip(strip, { t, downloadHint, progress }) {
-  /** @type {KlogDemoElement} */
-  const demo = find(document, `klog-demo[demo="${strip.dataset.demo}"]:not([section])`);
-  const status = find(strip, "[role=status]");
-  const button = find(strip, "button");
-  const link = find(strip, "a");
+export function enableDemoStrip(strip, { t, downloadHint }) {
+  const name = strip.dataset.demo ?? "";
+  const part = /** @type {HTMLElement} */ (strip.closest(".part"));
+  const place = find(part, ".chapter-demo");
+  const status = find(strip, "span");
+  const toggle = find(strip, "button");
   const title = status.textContent;
+  /** @type {KlogDemoElement | null} */
+  let demo = null;
 
-  /** @type {(state: string, words: Child) => void} */
-  function show(state, words) {
+  function showState() {
+    const state = demo?.state ?? "idle";
     strip.dataset.state = state;
-    render(status, words);
+    render(status, VERDICTS.includes(state) ? t(`demo.strip.${state}`, { demo: name })
+      : place.hidden && downloadHint() || title);
   }
-  const clear = () => show("idle", downloadHint() || title);
 
-  demo.addEventListener("klog-result", ({ detail: { state, bytes } }) => {
-    const details = state === "same" && ` ${t("demo.strip.bytes", { bytes: bytes.length })}`;
-    show(state, [h("b", null, t(`demo.strip.${state}`)), details]);
+  /** @param {boolean} isOpen */
+  function setOpen(isOpen) {
+    place.hidden = !isOpen;
+    part.classList.toggle("shows-demo", isOpen);
+    toggle.className = isOpen ? "tool" : "runs";
+    toggle.textContent = t(isOpen ? "demo.strip.hide" : "run.run");
+    showState();
+  }
+
+  function hide() {
+    setOpen(false);
+    toggle.focus();
+  }
+
+  function createDemo() {
+    const original = find(document, `klog-demo[demo="${name}"]:not([section])`);
+    const copy = /** @type {KlogDemoElement} */ (original.cloneNode(false));
+    const hideProps = { slot: "hide", class: "tool", isSingle: true };
+    render(copy, button(t("demo.strip.hide"), hide, hideProps));
+    place.append(copy);
+    // An element has no event for the loss of its verdict.
+    new MutationObserver(showState).observe(/** @type {ShadowRoot} */ (copy.shadowRoot),
+      { subtree: true, attributeFilter: ["data-state"] });
+    return copy;
+  }
+
+  function run() {
+    setOpen(true);
+    demo ??= createDemo();
+    void demo.run();
+    const isReplaced = strip.offsetWidth === 0;
+    /** @type {HTMLElement | null | undefined} */
+    const cardRun = demo.shadowRoot?.querySelector("[part=run]");
+    if (isReplaced) cardRun?.focus({ preventScroll: true });
+  }
+
+  toggle.addEventListener("click", (/** @type {MouseEvent} */ { detail: clicks }) => {
+    if (place.hidden) run();
+    else if (clicks < 2) hide(); // a double-click on Run must not press Hide
   });
-  demo.addEventListener("klog-progress", ({ detail: { loaded, total } }) => {
-    if (strip.dataset.state !== "running" || !total) return;
-    const percent = Math.floor(100 * Math.min(loaded / total, 1));
-    show("running", t("run.progress", { percent }));
-  });
-  button.addEventListener("click", async () => {
-    show("running", t("run.running"));
-    const result = await demo.run();
-    if (!result) show("failed", t(demo.state === "stopped" ? "run.stopped" : "run.failed"));
-  });
-  // On a phone, the output is a screen below the heading to which the link leads.
-  const showOutput = () => requestAnimationFrame(() => {
-    const output = demo.shadowRoot?.querySelector("[part=output]");
-    if (!(output instanceof HTMLElement)) return;
-    output.scrollIntoView({ block: "end" });
-    output.focus({ preventScroll: true });
-  });
-  link.addEventListener("click", () => {
-    if (link.hash === location.hash) setTimeout(showOutput, 0);
-    else window.addEventListener("hashchange", showOutput, { once: true });
-  });
-  document.addEventListener("klog-ready", () => strip.dataset.state === "idle" && clear());
-  button.disabled = false;
-  progress.onClear(clear);
-  clear();
+  // A step brings the story's picture back. On a phone, the card does not cover it.
+  for (const type of ["click", "input"]) {
+    part.querySelector("ol.guide")?.addEventListener(type, () => {
+      if (strip.offsetWidth > 0) setOpen(false);
+    }, true);
+  }
+  document.addEventListener("klog-ready", showState);
+  toggle.disabled = false;
+  showState();
 }

@@ -11,6 +11,18 @@ import { enableRoute } from "./route.js";
 /** @import { Page } from "./course.js" */
 
 /**
+ * Records which sections of a demo's last run were identical.
+ * @param {KlogDemoElement} element
+ * @param {Page["progress"]} progress
+ */
+function proveSections({ demo, section, result }, progress) {
+  if (!result || result.state === "own") return;
+  for (const id of section ? [section] : result.sections.map((each) => each.id)) {
+    progress.prove(`${demo}#${id}`, result.state === "same");
+  }
+}
+
+/**
  * @param {HTMLElement} footer
  * @param {Page} page
  */
@@ -30,14 +42,11 @@ export function showProgress(footer, page) {
   progress.onChange(update);
   update();
 
-  for (const demo of /** @type {KlogDemoElement[]} */ (all("klog-demo"))) {
-    demo.addEventListener("klog-result", ({ detail: { state, sections } }) => {
-      if (state === "own") return;
-      for (const id of demo.section ? [demo.section] : sections.map((section) => section.id)) {
-        progress.prove(`${demo.demo}#${id}`, state === "same");
-      }
-    });
-  }
+  // A chapter adds a demo when the reader asks for it.
+  document.addEventListener("klog-result", ({ target }) => {
+    const element = /** @type {KlogDemoElement} */ (target);
+    if (element.localName === "klog-demo") proveSections(element, progress);
+  });
   for (const golden of /** @type {KlogPlaygroundElement[]} */ (all("[data-scenario]"))) {
     golden.addEventListener("klog-result", ({ detail: { state, script } }) => {
       const isWhatIf = golden.dataset.whatIfs && script !== golden.getAttribute("script");

@@ -4,7 +4,7 @@
 import { all } from "./dom.js";
 
 const COLUMNS = ".part:not(.words-only, .wide, .has-player) > *, "
-  + ".has-player:not(.wide) > .exhibits:has([data-layout])";
+  + ".has-player:not(.wide) > .exhibits:has([data-layout], klog-demo)";
 /** Between a pinned player and what is scrolled out from under it, in pixels. */
 const MARGIN = 12;
 
@@ -181,7 +181,7 @@ const pinnedOf = (element) =>
 
 /** @param {Element} element */
 const playerOf = (element) =>
-  pinnedOf(element)?.shadowRoot?.querySelector(":not(.demo) > .player-box");
+  pinnedOf(element)?.shadowRoot?.querySelector(".player-box");
 
 /**
  * Returns the pinned player of an element's section, if the element has scrolled under it.

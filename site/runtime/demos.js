@@ -11,3 +11,6 @@ export function findDemo(word) {
   const wanted = word.toLowerCase();
   return __KLOG_DEMOS__.find(({ name, commands }) => name === wanted || commands.includes(wanted));
 }
+
+/** @param {string} name of a demo that exists */
+export const specOf = (name) => /** @type {import("./internal.js").DemoSpec} */ (findDemo(name));

@@ -103,7 +103,7 @@ export interface DemoSpec {
   /** its name in the JavaScript API */
   function: string;
   /** the flags that <klog-demo> has attributes for, by their JSON names */
-  flags: { json: string; isBool: boolean }[];
+  flags: { json: string; isBool: boolean; golden: string }[];
   /** the ids of the sections in which something happens on the stage */
   pictures: string[];
 }

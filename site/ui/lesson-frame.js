@@ -11,6 +11,7 @@ import { icon } from "./stage/marks.js";
 /** @import { Player, ViewOptions } from "./player/player.js" */
 /** @import { Context, Translate } from "./types.js" */
 
+/** @typedef {Pick<Context, "course" | "update"> & { host: HTMLElement }} FrameContext */
 /** @typedef {"script" | "tools"} PanelName */
 /** @typedef {Partial<Record<PanelName, (() => Child) | false>>} Panels built only while open */
 
@@ -43,7 +44,7 @@ export class LessonFrame {
 
   /**
    * @param {Translate} t
-   * @param {Context} context
+   * @param {FrameContext} context
    */
   constructor(t, context) {
     this.t = t;

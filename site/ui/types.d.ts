@@ -58,8 +58,8 @@ export interface Context {
   runningEngine(): Pick<Engine, "call"> | null;
   /** the author's picture, unless there is none or it failed to load */
   poster(): Child;
-  /** Run, the status line and a demo's flags, for a view that places them itself */
-  controls(): Child;
+  /** the card that a demo's view fills */
+  card: import("../embed/demo-card.js").DemoCard | null;
   controller: Controller;
   /** returns a controller for a separate task, with a status line of its own */
   addController(): Controller;
@@ -87,16 +87,26 @@ export interface QuoteContext {
   invalidate(status: string): void;
   /** scrolls the panel that has just opened into view */
   reveal(): void;
-  /** runs loadPicture, which has a status line of its own */
-  watchController: Controller;
+  /** runs loadPanel, which has a status line of its own */
+  panelController: Controller;
   /** loads the views and the whole engine; null if that fails or is stopped */
-  loadPicture(run: RunShape, sections: string[]): Promise<DemoPicture | null>;
+  loadPanel(request: PanelRequest): Promise<QuotePanel | null>;
 }
 
-/** The player of some sections of a demo's run. */
-export interface DemoPicture {
-  play(): void;
-  pause(): void;
+/** A tab of a demo's card or of a quote. */
+export type Tab = "output" | "watch" | "files";
+
+/** What a quote's Watch or Files is to show. */
+export interface PanelRequest {
+  tab: Exclude<Tab, "output">;
+  run: RunShape;
+  /** the ids of those to play */
+  sections: string[];
+}
+
+export interface QuotePanel {
+  play?(): void;
+  pause?(): void;
   view(): Child;
 }
 
@@ -116,8 +126,6 @@ export interface Walk {
 export type CreateView = (context: Context, call: Call) => View | Promise<View>;
 
 export interface View {
-  /** it draws Context.controls itself, or has buttons of its own */
-  placesControls?: boolean;
   /** downloads what it needs to show a run; called before the engine starts */
   prepare?(): Promise<void>;
   /** null until the steps are known */
@@ -143,8 +151,6 @@ export interface View {
   reset(): void;
   /** removes the result */
   clear(): void;
-  /** the fields of the flags, for a demo */
-  flags?(): Child;
   /** null leaves the author's fallback in place */
   render(): Child;
 }
@@ -153,7 +159,6 @@ export interface Flag {
   name: string;
   json: string;
   kind: "int" | "range" | "bool";
-  golden: string;
   /** a numeric keyboard is enough */
   digits: boolean;
   min: string;
@@ -163,7 +168,7 @@ export interface Flag {
 export interface DemoData {
   text: Record<Lang, string>;
   /** lines: the ids of a section's lines, separated by spaces */
-  sections: { id: string; lines: string; hasEvents: boolean }[];
+  sections: { id: string; lines: string }[];
   flags: Flag[];
 }
 

@@ -30,7 +30,7 @@ const (
 // buttons, and the errors of loading a script or a lesson. The engine's client brings the others.
 var entryMessages = []string{
 	"run.run", "run.stop", "run.reset", "run.reload", "run.flags", "run.loading", "run.failed",
-	"run.poster", "run.unprinted", "quote.hint",
+	"run.poster", "run.unprinted", "tab.", "quote.hint",
 	"error.old-browser", "error.usage", "error.failed", "error.missing", "error.http", "error.html",
 	"error.network", "error.disk", "error.sandbox", "error.empty", "error.not-wasm",
 	"error.integrity", "error.stalled", "error.policy", "error.set-base", "error.try-reload",
@@ -71,7 +71,8 @@ type moduleFiles struct {
 func (b *builder) embed(worker []byte, client page.Client) {
 	b.assets.Embed = page.Embed{Version: b.npm.Version, Dir: embedDir}
 	withoutCluster := defines{"__KLOG_MESSAGES__": client.MessagesWithoutCluster()}
-	ofQuote := defines{"__KLOG_MESSAGES__": client.MessagesWith("run.", "error.", "diff.", "quote.")}
+	ofQuote := defines{"__KLOG_MESSAGES__": client.MessagesWith("run.", "error.", "diff.", "quote.",
+		"tab.")}
 	views, cluster := b.classic("embed/views.js", withoutCluster), b.classic("embed/cluster.js", nil)
 	quote := b.classic("embed/quote.js", ofQuote)
 	demos := b.addEmbedModule("klog-demos", b.demosWasm)

@@ -1,7 +1,6 @@
 package page
 
 import (
-	"encoding/json"
 	"strings"
 
 	"kaenlog/engine/demo"
@@ -40,8 +39,6 @@ type Demo struct {
 type Section struct {
 	ID    string `json:"id"`
 	Lines string `json:"lines"` // the id of each line, separated by spaces
-
-	HasEvents bool `json:"hasEvents"` // so an element knows before it runs whether it has a stage
 }
 
 // Flag describes a form field. The bounds are strings in JSON because they can exceed 53 bits.
@@ -49,7 +46,6 @@ type Flag struct {
 	Name   string `json:"name"`
 	JSON   string `json:"json"`
 	Kind   string `json:"kind"`
-	Golden string `json:"golden"`
 	Digits bool   `json:"digits"` // a numeric keyboard is enough
 	Min    int64  `json:"min,string"`
 	Max    int64  `json:"max,string"`
@@ -75,9 +71,8 @@ func (s *Sources) ClientData() (Client, error) {
 	client.Content.Presets, client.Content.Positions = c.presets, positionsOf(c.presets)
 	client.Content.KafkaMode = inKafkaMode(c.scenarios)
 	for _, spec := range demo.Specs() {
-		described := c.describeDemo(spec.Name, c.editions...)
-		client.Content.Demos[spec.Name] = described
-		client.Demos = append(client.Demos, newDemoSpec(spec, described))
+		client.Content.Demos[spec.Name] = c.describeDemo(spec.Name, c.editions...)
+		client.Demos = append(client.Demos, newDemoSpec(c.editions[0].demos[spec.Name]))
 	}
 	for _, e := range c.editions {
 		client.Messages[e.Lang] = e.clientMessages()
@@ -113,20 +108,16 @@ func (c *course) describeDemo(name string, languages ...*edition) Demo {
 // describe returns the part of a Demo that is the same in both languages.
 func (g *goldenDemo) describe() Demo {
 	d := Demo{Text: map[string]string{}}
-	var story struct{ Steps [][]struct{} }
-	if err := json.Unmarshal(g.run.Story, &story); err != nil {
-		panic(err) // the engine has just written it
-	}
-	for i, s := range g.run.Sections {
+	for _, s := range g.run.Sections {
 		var ids []string
 		for _, line := range s.Lines {
 			ids = append(ids, line.ID)
 		}
-		d.Sections = append(d.Sections, Section{s.ID, strings.Join(ids, " "), len(story.Steps[i]) > 0})
+		d.Sections = append(d.Sections, Section{s.ID, strings.Join(ids, " ")})
 	}
 	for _, f := range goldenFlags(g.Spec) {
 		d.Flags = append(d.Flags, Flag{Name: f.Name, JSON: f.JSON, Kind: flagKinds[f.Kind],
-			Golden: f.Golden, Digits: f.Kind == demo.KindInt && f.Min >= 0, Min: f.Min, Max: f.Max})
+			Digits: f.Kind == demo.KindInt && f.Min >= 0, Min: f.Min, Max: f.Max})
 	}
 	return d
 }

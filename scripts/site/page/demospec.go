@@ -1,6 +1,10 @@
 package page
 
-import "kaenlog/engine/demo"
+import (
+	"encoding/json"
+
+	"kaenlog/engine/demo"
+)
 
 // DemoSpec is a row of the table of demos, as the scripts get it: the define __KLOG_DEMOS__. Every
 // page carries the whole table, so the golden text is not here but in Demo.
@@ -16,16 +20,21 @@ type DemoSpec struct {
 type FlagSpec struct {
 	JSON   string `json:"json"`
 	IsBool bool   `json:"isBool"`
+	Golden string `json:"golden"`
 }
 
-func newDemoSpec(spec demo.Spec, described Demo) DemoSpec {
-	row := DemoSpec{Name: spec.Name, Commands: spec.Commands, Function: spec.Function,
+func newDemoSpec(g *goldenDemo) DemoSpec {
+	row := DemoSpec{Name: g.Name, Commands: g.Commands, Function: g.Function,
 		Flags: []FlagSpec{}, Pictures: []string{}}
-	for _, f := range goldenFlags(spec) {
-		row.Flags = append(row.Flags, FlagSpec{JSON: f.JSON, IsBool: f.Kind == demo.KindBool})
+	for _, f := range goldenFlags(g.Spec) {
+		row.Flags = append(row.Flags, FlagSpec{f.JSON, f.Kind == demo.KindBool, f.Golden})
 	}
-	for _, section := range described.Sections {
-		if section.HasEvents {
+	var story struct{ Steps [][]struct{} }
+	if err := json.Unmarshal(g.run.Story, &story); err != nil {
+		panic(err) // the engine has just written it
+	}
+	for i, section := range g.run.Sections {
+		if len(story.Steps[i]) > 0 {
 			row.Pictures = append(row.Pictures, section.ID)
 		}
 	}

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"html/template"
 	"strings"
 
 	"kaenlog/engine/demo"
@@ -126,18 +127,15 @@ func (l *layout) goldenOutput(n *markdown.Directive) block {
 		l.errorf(n, "%s has no section %q", file, only)
 	}
 	l.Interactive = true
-	b := block{kind: player,
-		html: l.execute("demo", fields{"Demo": g.Name, "Only": only, "Sections": shown,
-			"IsRepeat": false})}
 	if !hasSection {
-		b.footnote = l.execute("native", g.command(l.Lang))
 		l.offerDemo(g)
 	}
-	return b
+	return block{kind: player, html: l.execute("demo", fields{"Demo": g.Name, "Only": only,
+		"Command": g.command(l.Lang), "Sections": shown, "IsRepeat": false})}
 }
 
 // wholeDemo renders ":::whole-demo": the demo that the page also shows section by section. The
-// anchors stay with those sections, and the output scrolls in a window.
+// anchors stay with those sections.
 func (l *layout) wholeDemo(n *markdown.Directive) block {
 	if l.golden.text == "" {
 		l.errorf(n, `:::whole-demo needs "golden: FILE" in the front matter`)
@@ -148,9 +146,19 @@ func (l *layout) wholeDemo(n *markdown.Directive) block {
 		return block{}
 	}
 	l.offerDemo(g)
-	return block{kind: player, footnote: l.execute("native", g.command(l.Lang)),
-		html: l.execute("demo", fields{"Demo": g.Name, "Only": "", "Sections": g.run.Sections,
-			"IsRepeat": true})}
+	return block{kind: player, html: l.execute("demo", fields{"Demo": g.Name, "Only": "",
+		"Command": g.command(l.Lang), "Sections": g.run.Sections, "IsRepeat": true})}
+}
+
+// demosPage shows all the demos, each under an h2 whose id is its name.
+const demosPage = "demos"
+
+// demoLinks returns the links beside that page's title, which are its table of contents.
+func (d *document) demoLinks() template.HTML {
+	if d.Name != demosPage {
+		return ""
+	}
+	return d.execute("demo-links", d.sections)
 }
 
 // offerDemo puts a line under a lesson's title that runs the whole demo of the current section.

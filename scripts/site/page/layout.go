@@ -26,7 +26,7 @@ func (d *document) layOut() {
 	for _, n := range markdown.Children(d.root) {
 		l.block(n)
 	}
-	l.blocks[0].html = d.crumb() + l.blocks[0].html + l.strip + d.startLink()
+	l.blocks[0].html = d.crumb() + l.blocks[0].html + l.strip + d.demoLinks() + d.startLink()
 	d.Parts = arrange(l.blocks)
 	if len(d.citations) > 0 && l.count["references"] == 0 {
 		d.errs.Add(d.citations[0].Pos, "the page has citations but no :::references")

@@ -15,6 +15,7 @@ var (
 
 // menus are the links of a page's header.
 type menus struct {
+	First     []menuLink // before the course
 	Course    []menuPart
 	Shortcuts []menuLink
 	More      []menuLink
@@ -41,7 +42,8 @@ func (m menus) IsUnderMore() bool {
 // menus returns the header's links. courseDir leads from this page to those of the course.
 func (d *document) menus(courseDir string) menus {
 	linksTo := func(names ...string) []menuLink { return d.menuLinks(courseDir, names) }
-	m := menus{Shortcuts: linksTo(shortcuts...), More: linksTo(underMore...)}
+	m := menus{First: linksTo(demosPage), Shortcuts: linksTo(shortcuts...),
+		More: linksTo(underMore...)}
 	if d.HasManual() {
 		link := d.manualMenuLink()
 		if strings.HasPrefix(d.Name, ManualDir) {
@@ -69,7 +71,7 @@ func (d *document) menuLinks(courseDir string, names []string) (links []menuLink
 			continue
 		}
 		link := menuLink{Href: courseDir + name + ".html", Label: target.Heading}
-		if slices.Contains(shortcuts, name) || slices.Contains(underMore, name) {
+		if name == demosPage || slices.Contains(shortcuts, name) || slices.Contains(underMore, name) {
 			link.Label = d.T("page.shortcut." + name)
 		}
 		if target.IsLesson() {

@@ -91,7 +91,7 @@ func (e *edition) view(name string, other *edition) *pageView {
 		v.Next = e.pages[sequence[index+1]]
 	}
 	// A lesson is read in order, and the titles of its folds list the rest.
-	if index > 0 && d.RoutePlace() == "" && len(d.sections) >= minContents {
+	if index > 0 && d.RoutePlace() == "" && name != demosPage && len(d.sections) >= minContents {
 		v.Contents = d.sections
 	}
 	return v

@@ -1,26 +1,38 @@
-// The view of <klog-demo>: its flags, its story in a player, and its output beside the golden text.
+// The view of <klog-demo>: it runs the demo, compares the output with the golden text, and fills
+// the tabs of the element's card.
 
 import { callDemo } from "../../runtime/calls.js";
-import { findDemo } from "../../runtime/demos.js";
+import { findDemo, specOf } from "../../runtime/demos.js";
 import { klogError, serializeError } from "../../runtime/error.js";
-import { attributeOf, isOn } from "../attributes.js";
-import { CODE, Disclosure, button, scroller, statusLine, toggle } from "../controls.js";
-import { differenceText, differenceView } from "../difference.js";
+import { attributeOf } from "../attributes.js";
+import { button } from "../controls.js";
+import { differenceText } from "../difference.js";
 import { h } from "../dom.js";
 import { EmbedPanel } from "../embed-this/panel.js";
-import { frame } from "../frame.js";
 import { shorten, translator } from "../i18n.js";
-import { chooseLayout, placementOf } from "../layouts.js";
-import { fullScreenButton } from "../present/full-screen-button.js";
 import { slide } from "../present/slide.js";
-import { hexDump, sectionsView } from "./output.js";
-import { DemoStory } from "./story.js";
+import { NO_STEPS } from "../present/walks.js";
+import { flagsOf } from "./command.js";
+import { FilesTab } from "./files-tab.js";
+import { flagView } from "./flags.js";
+import { OutputPanel } from "./output-panel.js";
+import { linesView } from "./output.js";
 import { compareOutput } from "./verdict.js";
+import { Watch } from "./watch.js";
 
+/** @import { DemoCard } from "../../embed/demo-card.js" */
 /** @import { KlogDemoElement } from "../../embed/element.mjs" */
-/** @import { CallOptions } from "../../embed/klog.mjs" */
-/** @import { Call, Context, DemoData, Flag, Lang, State, View } from "../types.js" */
+/** @import { CallOptions, DemoResult } from "../../embed/klog.mjs" */
+/** @import { Call, Context, DemoData, Lang, View } from "../types.js" */
 /** @import { Output } from "./verdict.js" */
+
+/**
+ * @typedef {object} Run
+ * @property {"same" | "own" | "differs"} state
+ * @property {Record<string, Output>} outputs in the page's language and in Thai
+ * @property {boolean} isLeftOut the flags leave the element's section out
+ * @property {FilesTab} files
+ */
 
 /**
  * Scrolls to the section that the URL names. The browser could not, because a section's anchor has
@@ -41,29 +53,23 @@ export class Demo {
     this.context = context;
     this.t = translator(context.lang);
     this.host = /** @type {KlogDemoElement} */ (context.host);
+    this.card = /** @type {DemoCard} */ (context.card);
     this.data = /** @type {DemoData} */ (__KLOG_CONTENT__.demos[this.host.demo]);
-    /** @type {Record<string, string | boolean>} the flags, by their JSON names */
-    this.values = {};
+    this.values = flagsOf(this.host);
+    /** the reader has changed a flag */
+    this.isEdited = false;
     /** @type {string | undefined} the flag that the engine refused */
     this.invalid = undefined;
-    /** @type {Partial<Record<Lang, Output>> | null} the run, in each language shown */
-    this.outputs = null;
+    /** @type {Run | null} */
+    this.shown = null;
     this.runs = 0;
     /** @type {Partial<Record<Lang, Output>>} the golden text, once it has been shown */
     this.previews = {};
-    const hasEvents = this.data.sections.some(({ id, hasEvents: has }) =>
-      has && (!this.host.section || id === this.host.section));
-    /** on the front page, which has one Run button for all its demos */
-    this.isOutputOnly = placementOf(this.host) === "output";
-    const hasStory = hasEvents && !this.isOutputOnly;
-    const sections = this.host.section ? [this.host.section] : [];
-    this.story = hasStory ? new DemoStory(this.t, sections, context.update) : null;
-    /** the language of the visible tab */
-    this.tab = context.lang;
-    this.isExact = false;
-    this.bytesPanel = new Disclosure(context.update);
+    /** @type {{ result: DemoResult, options: string } | null} for a slide, before its first run */
+    this.opening = null;
+    this.outputPanel = new OutputPanel(this.t, context.lang, context.update);
+    this.watch = new Watch(this.t, context, this.host.section ? [this.host.section] : null);
     this.embedPanel = new EmbedPanel(context.update);
-    this.reset();
     if (context.course) showLinkedSection(this.host);
   }
 
@@ -74,60 +80,62 @@ export class Demo {
   }
 
   reset() {
-    this.values = Object.fromEntries(this.data.flags.map(({ json, kind, golden }) => {
-      const text = this.host.getAttribute(attributeOf(json)) ?? golden;
-      return [json, kind === "bool" ? isOn(text) : text];
-    }));
-    this.story?.rewind(this.input().options);
+    this.values = flagsOf(this.host);
+    this.isEdited = false;
+    this.watch.choose("");
+    this.clear();
   }
 
   clear() {
-    this.outputs = null;
+    const { opening, host } = this;
+    const isCurrent = opening?.options === JSON.stringify(this.input().options);
+    this.shown = null;
     this.invalid = undefined;
-    this.story?.rewind(this.input().options);
+    this.watch.load(host.present && isCurrent ? opening.result : null);
   }
 
   /**
-   * Gets the opening state for the stage. This also warms the engine up, because browsers compile
-   * each wasm function at its first call. Any error shows again on Run.
+   * Warms the engine up, because browsers compile each wasm function at its first call. A slide
+   * gets its opening picture from that run. Any error shows again on Run.
    */
   preloaded() {
     const { options } = this.input();
     const { signal } = new AbortController();
-    this.callShown(options, { signal })
-      .then((result) => this.story?.open(result, options, this.input().options), () => {});
+    this.callShown(options, { signal }).then((result) => {
+      if (!this.host.present) return;
+      this.opening = { result, options: JSON.stringify(options) };
+      if (!this.shown && !this.invalid) this.clear();
+    }, () => {});
   }
 
   /**
-   * Runs the demo in the page's language, with its story if there is a player.
+   * Runs the demo in the page's language, with all that the tabs show.
+   * @private
    * @param {object} options
    * @param {CallOptions} call
    */
   callShown(options, call) {
     const { engine, lang } = this.context;
-    return callDemo(engine, this.host.demo, { ...options, lang, story: !!this.story }, call);
+    return callDemo(engine, this.host.demo, { ...options, lang, story: true, files: true }, call);
   }
 
   async open() {
     await this.context.run();
-    this.story?.rewind(this.input().options);
+    this.watch.choose("");
   }
 
   walk() {
-    return this.story?.walk() ?? null;
+    if (!this.card.tabs.includes("watch")) return NO_STEPS;
+    return this.watch.walk(() => this.card.show("watch"));
   }
 
-  /** A section without events has nothing to present. */
-  get layout() {
-    return chooseLayout(this.host, { hasStage: this.story !== null || !this.host.present });
+  /** The reader has opened another tab, or a run has arrived. */
+  onTab() {
+    if (this.card.tab !== "watch") this.watch.player.pause();
+    else if (!this.host.present) this.watch.play();
   }
 
-  /** In the course, Run and the flags are in the heading of the golden output. A slide has none. */
-  get placesControls() {
-    return this.layout.frame !== "embed";
-  }
-
-  /** Refuses an unknown demo or section, so that the default is not mistaken for it. */
+  /** @private Refuses an unknown demo or section, so that the default is not mistaken for it. */
   checkNames() {
     /** @type {(name: string, value: string, allowed: string[]) => Error} */
     const unknown = (name, value, allowed) => klogError("usage", this.t("run.unknown",
@@ -143,125 +151,104 @@ export class Demo {
 
   /** @param {Call} call */
   async run(call) {
-    const { t, context: { engine, lang }, host: { demo, section } } = this;
-    this.clear();
+    const { t, data, context: { engine, lang, update }, host: { demo, section } } = this;
     this.checkNames();
     const { options } = this.input();
-    // The element's `result` is documented as the Thai output, whatever the page shows.
     const translated = await this.callShown(options, call);
+    // The element's `result` is documented as the Thai output, whatever the page shows.
     const thai = lang === "th" ? { ...translated } : await callDemo(engine, demo, options, call);
+    call.signal.throwIfAborted();
     delete thai.story;
-    const th = compareOutput(this.data, "th", section, thai);
-    const shown = compareOutput(this.data, lang, section, translated);
-    this.outputs = { th, [lang]: shown };
-    this.runs++;
-    if (!shown.difference && th.difference) this.tab = "th";
-    this.story?.play(translated, options);
+    delete thai.files;
+    const th = compareOutput(data, "th", section, thai);
+    const own = compareOutput(data, lang, section, translated);
+    if (!own.difference && th.difference) this.outputPanel.lang = "th";
 
-    const difference = shown.difference ?? th.difference;
-    /** @type {State} */
-    const state = difference ? "differs" : thai.golden ? "same" : "own";
-    const isLeftOut = state === "own" && section && !thai.sections.some(({ id }) => id === section);
-    const verdict = state === "same" && lang !== "th" ? "same-both" : state;
-    const words = t(isLeftOut ? "demo.no-section" : `demo.${verdict}`, {
-      bytes: shown.bytes.length, thai: th.bytes.length, lines: shown.changed,
-      position: difference && differenceText(t, difference) });
-    return { ...thai, bytes: thai.bytes.slice(), state, words };
+    /** @type {Run} */
+    const run = this.shown = {
+      state: own.difference || th.difference ? "differs" : thai.golden ? "same" : "own",
+      outputs: { th, [lang]: own },
+      isLeftOut: Boolean(section) && !thai.sections.some(({ id }) => id === section),
+      files: new FilesTab({ t, engine, update, files: translated.files ?? [] }),
+    };
+    this.invalid = undefined;
+    this.runs++;
+    this.watch.load(translated);
+    this.onTab();
+    const words = this.verdictOf(run, own).join(" ");
+    return { ...thai, bytes: thai.bytes.slice(), state: run.state, words };
   }
 
   /** @param {unknown} error */
   explain(error) {
     const { code, field } = serializeError(error);
     const flag = this.data.flags.find(({ json }) => json === field);
+    this.clear();
     if (code !== "invalid-option" || !flag) return null;
     this.invalid = flag.json;
+    this.card.showFlags(true);
     return this.t("demo.invalid", { flag: `--${flag.name}` });
   }
 
-  flags() {
-    return this.data.flags.map((flag) => this.field(flag));
+  /** @private What the run printed, or else the golden text; null if the author's content shows. */
+  get output() {
+    const { host, data, outputPanel: { lang } } = this;
+    if (this.shown) return this.shown.outputs[lang] ?? null;
+    return host.preview ? this.previews[lang] ??= compareOutput(data, lang, host.section) : null;
   }
 
-  /** @param {Flag} flag */
-  field({ name, json, kind, digits, min, max }) {
+  /**
+   * Returns the verdict's headline and its detail.
+   * @private
+   * @param {Run} run
+   * @param {Output} output the one whose size is given
+   */
+  verdictOf({ state, outputs, isLeftOut }, output) {
     const { t } = this;
-    const value = this.values[json];
-    const isInvalid = this.invalid === json;
-    const oninput = (/** @type {any} */ { target }) => {
-      this.values[json] = kind === "bool" ? target.checked : target.value;
-      this.context.invalidate();
-    };
-    const onkeydown = (/** @type {KeyboardEvent} */ { key, isComposing }) =>
-      void (key === "Enter" && !isComposing && this.context.run());
-    return h("div", { class: "flag" },
-      h("label", { class: kind === "bool" ? "toggle" : "field" }, h("code", CODE, `--${name}`),
-        h("input", { name: json, oninput, onkeydown, "aria-invalid": isInvalid,
-          "aria-describedby": `${name}-hint`, ...kind === "bool"
-            ? { type: "checkbox", checked: value }
-            : { type: "text", value, spellcheck: "false", autocapitalize: "off",
-              autocomplete: "off", inputmode: digits && "numeric" } })),
-      h("p", { id: `${name}-hint`, class: "note" }, t(`flag.${name}`), isInvalid && h("strong",
-        null, t(`demo.invalid.${kind}`, { value: shorten(String(value)), min, max }))));
+    const difference = output.difference
+      ?? Object.values(outputs).find((each) => each.difference)?.difference;
+    const values = { bytes: output.bytes.length, lines: output.changed,
+      position: difference && differenceText(t, difference) };
+    const detail = isLeftOut && state === "own" ? "left-out" : state;
+    return [t(`demo.${state}`), t(`demo.detail.${detail}`, values)];
   }
 
-  render() {
-    const { t, tab, host, context, data, layout } = this;
-    this.story?.player.setLayout(layout);
-    if (layout.frame === "slide") {
-      const [{ controller }, poster] = [context, context.poster()];
-      const player = [this.story?.view({ empty: controller.status, poster }),
-        !poster && !this.story?.isLoaded && h("p", { class: "paper note" }, t("run.unprinted")),
-        h("div", { class: "feedback" }, statusLine(controller))];
-      return slide(t, context, { player, walk: this.walk() });
-    }
-    if (!this.outputs && !host.preview) return null;
-    const output = this.outputs?.[tab]
-      ?? (this.previews[tab] ??= compareOutput(data, tab, host.section));
-    if (this.isOutputOnly) {
-      return h("div", { class: "lesson printed" }, this.tabsView(), this.outputView(output));
-    }
-    return this.placesControls ? this.lessonView(output) : this.embeddedView(output);
+  /** The verdict in the card's first row; null without one. */
+  verdictView() {
+    const { shown, output } = this;
+    if (!shown || !output) return null;
+    const [headline, detail] = this.verdictOf(shown, output);
+    return [h("b", null, headline), ` ${detail}`];
   }
 
-  /**
-   * The course's layout. The stage has its place before it has a story, so that Run never moves.
-   * @private
-   * @param {Output} output
-   */
-  lessonView(output) {
+  /** What the card's first row says of the golden text, before a run. */
+  previewSize() {
+    const { output } = this;
+    return output && this.t("demo.preview", { bytes: output.bytes.length });
+  }
+
+  flagsView() {
     const { t, context } = this;
-    const tools = () => this.toolsView(output);
-    const boxes = this.story?.lessonView(context, tools);
-    const golden = h("div", { class: "card printed" },
-      h("div", { class: "printed-head" }, h("b", null, t("lesson.golden")), context.controls()),
-      this.outputView(output), this.tabsView());
-    return frame({ player: boxes?.scene, lanes: boxes?.transport,
-      details: [golden, !boxes && tools()], state: `demo ${boxes?.state ?? "lesson"}` });
+    return this.data.flags.map((flag) => flagView(t, flag, {
+      value: this.values[flag.json],
+      isInvalid: this.invalid === flag.json,
+      set: (value) => {
+        this.values[flag.json] = value;
+        this.isEdited = true;
+        context.invalidate();
+      },
+      submit: context.run,
+    }));
   }
 
-  /**
-   * @private
-   * @param {Output} output
-   */
-  embeddedView(output) {
-    const story = this.story?.isLoaded ? this.story : null;
-    const printed = h("div", { class: "card printed" }, this.tabsView(), this.outputView(output));
-    return frame({ player: story?.view({ extra: fullScreenButton(this.t, this.context) }),
-      lanes: story?.lanesView(), details: [printed, this.toolsView(output)], state: "demo" });
-  }
-
-  /** @private Chooses the output's language, and whether it is shown as exact text. */
-  tabsView() {
-    const { t, tab, context } = this;
-    const change = (/** @type {Partial<Demo>} */ values) => {
-      Object.assign(this, values);
-      context.update();
-    };
-    return h("div", { class: "tabs" },
-      context.lang !== "th" && h("div", { role: "group", "aria-label": t("demo.language") },
-        /** @type {Lang[]} */ ([context.lang, "th"]).map((lang) => button(t(`demo.tab.${lang}`),
-          () => change({ tab: lang }), { "aria-pressed": lang === tab }))),
-      toggle(t("demo.exact"), this.isExact, (isExact) => change({ isExact })));
+  /** Draws the open tab. */
+  render() {
+    const { t, host, shown, output, card: { tab } } = this;
+    if (tab === "output") return output && this.outputView(output);
+    if (tab === "watch" && host.present) return this.slideView();
+    if (!shown || !output) return h("p", { class: "note demo-note" }, t(`demo.awaits.${tab}`));
+    return [tab === "watch" ? this.watchView(output) : shown.files.view(),
+      h("pre", { class: "paper", translate: "no" }, new TextDecoder().decode(output.bytes))];
   }
 
   /**
@@ -269,43 +256,69 @@ export class Demo {
    * @param {Output} output
    */
   outputView(output) {
-    const { t, tab, context } = this;
-    const text = this.isExact
-      ? scroller(t("demo.exact"), h("pre", null, new TextDecoder().decode(output.bytes)))
-      : sectionsView(t, output, context.lang);
-    return [output.difference && differenceView(t, output.difference), this.previewLabelView(),
-      h("div", { part: "output", class: "output", role: "group", "aria-label": t("demo.output"),
-        lang: tab, translate: "no", key: this.runs,
-        tabindex: this.host.hasAttribute("data-scrolls") && 0 }, text)];
+    const { t, context } = this;
+    const changed = this.changedFlags();
+    const flags = changed.map(({ json, golden }) => `--${attributeOf(json)}=${golden}`).join(" ");
+    return this.outputPanel.view(output, {
+      runs: this.runs,
+      sectionTool: (id, title) => this.watchButton(id, title),
+      // A preview is the golden output, whatever the flags are.
+      note: !this.shown && flags !== ""
+        && h("p", { class: "note demo-note" }, t("demo.preview-of-others", { flags })),
+      extra: context.course?.embed && this.embedPanel.view(t, context,
+        () => ({ attributes: { ...this.attributes(), preview: "true" } })),
+    });
+  }
+
+  /**
+   * Its label comes from the style sheet, so that a copy of the output does not have it.
+   * @private
+   * @param {string} id of a section
+   * @param {string} title
+   */
+  watchButton(id, title) {
+    const { t, host, card } = this;
+    if (host.section || card.isBare || !specOf(host.demo).pictures.includes(id)) return null;
+    const open = () => {
+      this.watch.choose(id);
+      card.jumpTo("watch");
+    };
+    return button("", open, { "class": "tool", "lang": this.context.lang,
+      "data-label": t("tab.watch"), "aria-label": t("demo.watch-section", { title }) });
   }
 
   /**
    * @private
    * @param {Output} output
    */
-  toolsView(output) {
-    const { t, context, story } = this;
-    return h("div", { class: "extras" }, story?.isLoaded && story.toolsView(),
-      this.outputs && this.bytesPanel.render(t("demo.bytes"), () =>
-        scroller(t("demo.bytes"), h("pre", CODE, hexDump(output.bytes))), { part: "bytes" }),
-      context.course?.embed && this.embedPanel.view(t, context,
-        () => ({ attributes: { ...this.attributes(), preview: "true" } })));
+  watchView({ sections }) {
+    const { t, context, outputPanel: { lang } } = this;
+    return this.watch.view((id) => h("div", { class: "output", lang, translate: "no", key: id },
+      sections.map((section) => section.id === id && linesView(t, section, context.lang))));
   }
 
-  /** @private A preview is the golden output, whatever the flags are. */
-  previewLabelView() {
-    const flags = this.changedFlags().map(({ name, golden }) => `--${name}=${golden}`).join(" ");
-    return !this.outputs && flags !== ""
-      && h("p", { class: "note preview-label" }, this.t("demo.preview-of-others", { flags }));
+  /** @private */
+  slideView() {
+    const { t, context, watch } = this;
+    const poster = context.poster();
+    if (watch.scenes?.length === 0) return watch.view(() => null);
+    const waiting = t("demo.awaits.watch");
+    // The player keeps its last story, which may be that of other flags.
+    const isStale = !watch.scenes && watch.player.recording;
+    const player = isStale ? h("p", { class: "note" }, waiting)
+      : watch.slideView({ empty: waiting, poster });
+    const unprinted = !poster && !watch.scenes
+      && h("p", { class: "paper note" }, t("run.unprinted"));
+    return slide(t, context, { player: [player, unprinted], walk: this.walk() });
   }
 
   /** @private Returns the flags whose values are not those of the golden output. */
   changedFlags() {
-    const { options } = this.input();
-    return this.data.flags.filter(({ json, golden }) => `${options[json]}` !== golden);
+    const { demo, options } = this.input();
+    return specOf(demo).flags.filter(({ json, golden }) => `${options[json]}` !== golden);
   }
 
-  /** Returns the attributes that reproduce the reader's flags. */
+  /** @private Returns the attributes that reproduce the reader's flags. */
   attributes() {
     const { demo, options } = this.input();
     const changed = this.changedFlags();

@@ -12,10 +12,12 @@ import { splitSections, alignLines } from "./sections.js";
  * @property {string} id its kind
  * @property {string} text
  * @property {"" | "same" | "changed" | "added" | "removed" | "differs"} state "" before a run
+ * @property {number} [index] its place in the output that is shown
  */
+/** @typedef {{ id: string, lines: Line[] }} Section its first line is its title */
 /**
  * @typedef {object} Output
- * @property {{ id: string, lines: Line[] }[]} sections
+ * @property {Section[]} sections
  * @property {Uint8Array} bytes what the run printed of them, or else the golden text
  * @property {Difference | null} difference from the golden text; only for the golden flags
  * @property {number} changed the number of lines that are not golden
@@ -40,6 +42,7 @@ export function compareOutput(demo, lang, only, run) {
   const find = (/** @type {typeof golden} */ all, /** @type {string} */ id) =>
     all.find((section) => section.id === id)?.bytes;
 
+  let index = 0;
   const sections = demo.sections.filter(({ id }) => !only || id === only).map((section) => {
     const { id } = section;
     const [want, got] = [linesOf(find(golden, id)), linesOf(find(printed, id))];
@@ -52,7 +55,7 @@ export function compareOutput(demo, lang, only, run) {
       const state = !run ? "" : expected === actual ? "same" : run.golden ? "differs"
         : j === null ? "removed" : i === null ? "added" : "changed";
       return { id: gotIDs[j ?? -1] ?? wantIDs[i ?? -1] ?? "", text: actual ?? expected ?? "",
-        state };
+        state, index: index++ };
     });
     return { id, lines };
   });

@@ -107,7 +107,7 @@ export class Transcript {
     const isCut = guide && isSimplified && !this.isWhole;
     const isOther = isCut && departure >= 0 && departure < steps.length;
     const example = exampleOf(script);
-    const title = isSimplified ? t("lesson.golden")
+    const title = isSimplified ? t("lesson.story-golden")
       : example ? t("play.transcript-of", { title: t(`example.${example}`) })
         : t("play.expected");
     const mark = !isOther && __KLOG_CONTENT__.confirmed[example];

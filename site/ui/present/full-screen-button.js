@@ -2,15 +2,18 @@
 
 import { tool } from "../player/transport.js";
 
+/** @import { KlogElement } from "../../embed/element.mjs" */
 /** @import { Context, Translate } from "../types.js" */
 
 /**
  * @param {Translate} t
- * @param {Context} context
+ * @param {Pick<Context, "course"> & { host: HTMLElement }} context
  */
-export function fullScreenButton(t, { host, course }) {
+export function fullScreenButton(t, { course, host: element }) {
+  if (!course || !document.fullscreenEnabled) return null;
+  const host = /** @type {KlogElement} */ (element); // the course has no quotes
   const name = host.present ? "exit-full-screen" : "full-screen";
-  const label = t(host.present ? "player.exit-full-screen" : "player.full-screen");
-  return course && document.fullscreenEnabled && tool(name, label,
-    () => course.toggleFullScreen(host), { class: "tool full-screen", title: label });
+  const label = t(`player.${name}`);
+  return tool(name, label, () => course.toggleFullScreen(host),
+    { class: "tool full-screen", title: label });
 }

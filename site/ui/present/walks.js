@@ -52,10 +52,11 @@ export function guideWalk(t, guide) {
  * @param {Player} player
  * @param {(event: Event) => Child} labelOf
  * @param {(event: Event) => boolean} [endsStep] besides the end of a command or a section
+ * @param {{ first: number, last: number }} [limits] in beats
  * @returns {Walk}
  */
-export function storyWalk(player, labelOf, endsStep) {
-  const { playhead: { beats, target }, limits: { first, last } } = player;
+export function storyWalk(player, labelOf, endsStep, { first, last } = player.limits) {
+  const { beats, target } = player.playhead;
   const ends = beats.slice(first, last).flatMap(({ event }, i, all) =>
     endsStep?.(event) || event.step !== all[i + 1]?.event.step ? first + i + 1 : []);
   const starts = [first, ...ends].slice(0, -1);

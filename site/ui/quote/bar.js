@@ -13,7 +13,7 @@ import { translator } from "../i18n.js";
  * @typedef {object} Parts
  * @property {object | null} verdict
  * @property {() => Child} statusView
- * @property {() => Child} toolsView
+ * @property {() => Child} tabsView
  * @property {() => Child} panelsView
  */
 
@@ -37,12 +37,12 @@ export function barView(bar) {
   return [
     h("div", { "class": "ui quote", "role": "group", lang, "aria-label": t("quote.hint"),
       "vars": { "margin-above": `${bar.marginAbove}px` } },
-      h("div", { "part": "controls", "class": "quote-bar task", "data-state": state },
+      h("div", { "part": "controls", "class": "bar quote-bar task", "data-state": state },
         button(t("run.run"), bar.run, { part: "run", class: "tool runs", disabled: isRunning }),
         statusView(bar),
         // Only the first run has anything to wait for.
         stopButton(controller, isRunning && !quote?.verdict, bar.stop),
-        quote?.toolsView()),
+        quote?.tabsView()),
       h("div", { part: "alert", class: "alert", role: "alert", hidden: !alert }, alert),
       quote?.panelsView()),
     // HTML has no self-closing tags, so <klog-quote /> contains the rest of the author's page.

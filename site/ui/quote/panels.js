@@ -58,7 +58,7 @@ export function outputView(t, verdict, isCurrent) {
     return h(isQuoted ? "mark" : "span", null, `${line}\n`);
   });
   return h("div", { "class": "quote-printed", "data-state": isCurrent && state },
-    h("pre", { "part": "output", "role": "group", "tabindex": 0, "aria-label": t("quote.output"),
+    h("pre", { "part": "output", "role": "group", "tabindex": 0, "aria-label": t("tab.output"),
       "lang": run.shape?.flags.lang ?? "th", "translate": "no", "key": verdict,
       "mount": scrollToQuote }, h("code", null, lines)));
 }

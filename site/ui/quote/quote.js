@@ -4,6 +4,7 @@ import { findDemo } from "../../runtime/demos.js";
 import { button, statusLine } from "../controls.js";
 import { h } from "../dom.js";
 import { translator } from "../i18n.js";
+import { panelProps, tabsView } from "../tabs.js";
 import { canonicalCommand, commandOf, runCommand } from "./command.js";
 import { quotesAround, readQuote } from "./page.js";
 import { mismatchView, outputView } from "./panels.js";
@@ -11,7 +12,7 @@ import { judge, judgeOwn, sectionsOf } from "./verdict.js";
 
 /** @import { KlogQuoteResult } from "../../embed/element.mjs" */
 /** @import { Caller } from "../../runtime/calls.js" */
-/** @import { DemoPicture, QuoteContext } from "../types.js" */
+/** @import { QuoteContext, QuotePanel, Tab } from "../types.js" */
 /** @import { Run } from "./command.js" */
 /** @import { Source } from "./source.js" */
 /** @import { Verdict } from "./verdict.js" */
@@ -36,19 +37,19 @@ export class Quote {
     this.ownCommand = null;
     /** the command was edited after the last run, whose output is still shown */
     this.isEdited = false;
-    /** @type {"output" | "watch" | null} */
+    /** @type {Tab | null} */
+    this.tab = null;
+    /** @type {QuotePanel | null} what Watch or Files has loaded */
     this.panel = null;
-    /** @type {DemoPicture | null} */
-    this.picture = null;
     /** @private */
     this.observer = new MutationObserver(() => this.checkPage());
   }
 
   /** Forgets the run, the reader's command and the open panel. */
   reset() {
-    this.closeWatch();
+    this.closePanel();
     this.observer.disconnect();
-    Object.assign(this, { source: null, verdict: null, ownCommand: null, panel: null });
+    Object.assign(this, { source: null, verdict: null, ownCommand: null, tab: null });
   }
 
   /**
@@ -59,7 +60,7 @@ export class Quote {
   read() {
     const { host } = this.context;
     const source = this.source = readQuote(this.t, host);
-    this.closeWatch();
+    this.closePanel();
     this.observer.observe(host.getRootNode(),
       { subtree: true, childList: true, characterData: true, attributeFilter: ["run"] });
     if (source.error) throw source.error;
@@ -164,34 +165,37 @@ export class Quote {
 
   /**
    * @private
-   * @param {"output" | "watch"} panel
+   * @param {Tab} tab
    */
-  toggle(panel) {
-    const wasOpen = this.panel === panel;
-    this.closeWatch();
-    this.panel = wasOpen ? null : panel;
-    if (this.panel === "watch") void this.openWatch();
+  toggle(tab) {
+    const wasOpen = this.tab === tab;
+    this.closePanel();
+    this.tab = wasOpen ? null : tab;
     this.context.update();
-    if (this.panel === "output") this.context.reveal();
+    if (this.tab === "output") this.context.reveal();
+    else if (this.tab) void this.openPanel(this.tab);
   }
 
-  /** @private */
-  async openWatch() {
-    const { context, picturedSections } = this;
-    const shape = this.verdict?.run.shape;
-    const picture = shape && await context.loadPicture(shape, picturedSections);
-    if (!picture || this.panel !== "watch") return;
-    this.picture = picture;
-    picture.play();
+  /**
+   * @private
+   * @param {"watch" | "files"} tab
+   */
+  async openPanel(tab) {
+    const { context, picturedSections: sections } = this;
+    const run = this.verdict?.run.shape;
+    const panel = run && await context.loadPanel({ tab, run, sections });
+    if (!panel || this.tab !== tab) return;
+    this.panel = panel;
+    panel.play?.();
     context.reveal();
   }
 
-  /** @private */
-  closeWatch() {
-    this.context.watchController.stop();
-    this.picture?.pause();
-    this.picture = null;
-    if (this.panel === "watch") this.panel = null;
+  /** @private Closes Watch or Files, which show one run. */
+  closePanel() {
+    this.context.panelController.stop();
+    this.panel?.pause?.();
+    this.panel = null;
+    if (this.tab !== "output") this.tab = null;
   }
 
   /** The verdict in the bar. */
@@ -200,26 +204,33 @@ export class Quote {
     return verdict && [h("b", null, verdict.headline), ` ${verdict.detail}`];
   }
 
-  /** The buttons at the end of the bar. */
-  toolsView() {
-    const { t, panel } = this;
-    /** @type {(name: "output" | "watch", label: string) => any} */
-    const tool = (name, label) => button(label, () => this.toggle(name),
-      { "class": `tool opens-${name}`, "aria-expanded": panel === name });
-    const hasOutput = this.verdict !== null || this.ownCommand !== null;
-    return [hasOutput && tool("output", t("quote.output")),
-      this.picturedSections.length > 0 && tool("watch", t("quote.watch"))];
+  /** The tabs at the end of the bar. A command that prints only its help has no files. */
+  tabsView() {
+    /** @type {Tab[]} */
+    const tabs = [];
+    if (this.verdict !== null || this.ownCommand !== null) tabs.push("output");
+    if (this.picturedSections.length > 0) tabs.push("watch");
+    if (this.currentVerdict?.run.shape) tabs.push("files");
+    const press = (/** @type {Tab} */ tab) => this.toggle(tab);
+    return tabsView(this.t, { tabs, open: this.tab, press, canClose: true });
   }
 
   /** What is under the bar. */
   panelsView() {
-    const { t, panel, verdict } = this;
+    const { t, tab } = this;
     const mismatch = this.currentVerdict?.mismatch;
     return [mismatch && mismatchView(t, mismatch),
-      panel === "output" && h("div", { class: "quote-panel" }, this.commandView(),
-        verdict && outputView(t, verdict, !this.isEdited)),
-      panel === "watch" && h("div", { class: "quote-panel" }, this.picture?.view()
-        ?? h("div", { class: "quote-waiting" }, statusLine(this.context.watchController)))];
+      tab && h("div", { class: "quote-panel", ...panelProps(t, tab) }, this.panelView())];
+  }
+
+  /** @private */
+  panelView() {
+    const { t, verdict, context } = this;
+    if (this.tab === "output") {
+      return [this.commandView(), verdict && outputView(t, verdict, !this.isEdited)];
+    }
+    return this.panel?.view()
+      ?? h("div", { class: "quote-waiting" }, statusLine(context.panelController));
   }
 
   /** @private */
@@ -249,6 +260,6 @@ export class Quote {
   /** Removes the last verdict, after a run that has failed or was stopped. */
   clear() {
     this.verdict = null;
-    if (this.ownCommand === null) this.panel = null;
+    if (this.ownCommand === null) this.tab = null;
   }
 }

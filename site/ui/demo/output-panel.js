@@ -1,0 +1,67 @@
+// The Output tab of a demo: its sections or its exact text, in the page's language or in Thai.
+
+import { CODE, Disclosure, button, scroller, toggle } from "../controls.js";
+import { differenceView } from "../difference.js";
+import { h } from "../dom.js";
+import { hexDump, sectionsView } from "./output.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { Lang, Translate } from "../types.js" */
+/** @import { Output } from "./verdict.js" */
+
+export class OutputPanel {
+  /**
+   * @param {Translate} t
+   * @param {Lang} pageLang
+   * @param {() => void} update
+   */
+  constructor(t, pageLang, update) {
+    this.t = t;
+    this.pageLang = pageLang;
+    this.update = update;
+    /** of the output that is shown */
+    this.lang = pageLang;
+    this.isExact = false;
+    this.hexPanel = new Disclosure(update);
+  }
+
+  /**
+   * @param {Output} output
+   * @param {object} parts
+   * @param {number} parts.runs how many there have been; each confirms the lines afresh
+   * @param {(id: string, title: string) => Child} parts.sectionTool stands beside a section's title
+   * @param {Child} parts.note above the output
+   * @param {Child} parts.extra under the output
+   */
+  view(output, { runs, sectionTool, note, extra }) {
+    const { t, lang, pageLang } = this;
+    const text = this.isExact
+      ? scroller(t("demo.exact"), h("pre", null, new TextDecoder().decode(output.bytes)))
+      : sectionsView(t, output.sections, pageLang, sectionTool);
+    const hex = () => scroller(t("demo.bytes"), h("pre", CODE, hexDump(output.bytes)));
+    return [
+      h("div", { "class": "demo-scroll", "role": "group", "tabindex": 0,
+        "aria-label": t("demo.output") },
+      output.difference && differenceView(t, output.difference), note,
+      h("div", { part: "output", class: "output", lang, translate: "no", key: runs }, text),
+      h("div", { class: "extras" }, this.hexPanel.render(t("demo.bytes"), hex, { part: "bytes" }),
+        extra)),
+      this.choicesView(),
+    ];
+  }
+
+  /** @private Chooses the output's language, and whether it is shown as exact text. */
+  choicesView() {
+    const { t, pageLang } = this;
+    const change = (/** @type {Partial<OutputPanel>} */ values) => {
+      Object.assign(this, values);
+      this.update();
+    };
+    const languageView = (/** @type {Lang} */ lang) =>
+      button(t(`demo.tab.${lang}`), () => change({ lang }), { "aria-pressed": lang === this.lang });
+    return h("div", { class: "output-choices" },
+      pageLang !== "th" && h("div", { "role": "group", "aria-label": t("demo.language") },
+        languageView(pageLang), languageView("th")),
+      toggle(t("demo.exact"), this.isExact, (isExact) => change({ isExact })));
+  }
+}
