@@ -69,7 +69,7 @@ const IN_FIREFOX = [
  * in their three uses, and a learner's work.
  */
 const WHOLE_IN_CI = [
-  "run", "home", "preview", "embed", "offline", "update", "disk", "disk-single",
+  "run", "demo-card", "home", "preview", "embed", "offline", "update", "disk", "disk-single",
   "exercise", "guess", "guide", "incident", "on-call", "playground", "progress", "slider",
   "workshop",
 ];

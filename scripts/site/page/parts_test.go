@@ -43,7 +43,7 @@ func TestALessonHasItsPartsInOrder(t *testing.T) {
 		`The cut keeps 1,278 bytes<sup class="source"><a id="use-cut" href="#ref-cut">[2]</a></sup>`,
 		`<code lang="en" translate="no">1278</code>, row 3.`,
 		"</div>\n<div class=\"exhibits\">\n<klog-demo",
-		` demo="recovery" section="torn-tail" preview data-layout="pinned"`,
+		` demo="recovery" section="torn-tail" preview>`,
 		`<span id="recovery-torn-tail" slot="torn-tail">`, `<div class="words after">`,
 		`id="picture-batch"`,
 		`<figure class="code"><figcaption lang="en" translate="no">engine/sample/sample.go</figcaption>`,

@@ -68,7 +68,7 @@ test("the keyboard leads from the front page to the last question", async ({ pag
   await tabTo(page, page.getByRole("button", { name: text("th", "route.open-all") }));
   await page.keyboard.press("Enter");
   const { run, status } = chapter.section("offsets");
-  await page.locator("klog-demo[section=offsets] .printed").waitFor();
+  await page.locator("klog-demo[section=offsets] [part=output]").waitFor();
   await tabTo(page, run);
   await page.keyboard.press("Enter");
   await expect(status).toHaveText(identical("th"));

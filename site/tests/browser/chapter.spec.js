@@ -4,7 +4,7 @@ import { expect } from "@playwright/test";
 
 import { chapterOn, openChapter, sections, unfold } from "../support/chapter.js";
 import { FILES, integrityOf, put, shared } from "../support/element.js";
-import { demoOn, identical, languages, test } from "../support/fixture.js";
+import { demoOn, identical, languages, test, verdict } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
@@ -18,7 +18,7 @@ test("Run verifies its own section, which gets a check mark @smoke",
       await expect(status).toBeEmpty();
       await expect(chapter.verified).toHaveCount(i);
       await run.click();
-      await expect(status).toHaveText(identical("th", size));
+      await expect(status).toHaveText(verdict("th", "same", { bytes: size }));
       await expect(page.locator(`[data-sections~="produce#${id}"]`)).toContainText("✓");
     }
   });
@@ -38,7 +38,7 @@ test("a section with a demo and a scenario needs both for its check mark",
 test("a whole demo gets its check mark for the golden flags only", async ({ page, site }) => {
   await page.goto(`${site.url}en/demos.html`);
   const demo = demoOn(page, "en", "recovery");
-  const marked = page.locator(".toc a").filter({ hasText: "✓" });
+  const marked = page.locator(".demo-links a").filter({ hasText: "✓" });
   await demo.openFlags();
   await demo.flag("--now-ms").fill("1");
   await demo.run.click();
@@ -74,17 +74,15 @@ test("a link to a heading shows the buttons of the demo beside it", async ({ pag
   await expect(demoOn(page, "th", "produce").run).toBeInViewport({ ratio: 0.99 });
 });
 
-test("a demo's picture and its whole golden table share the window before any press",
-  async ({ page, site }) => {
-    await page.setViewportSize({ width: 1366, height: 768 });
-    const { element, output } = (await openChapter({ page, site }, "en")).section("acks");
-    await element.evaluate((demo) => demo.closest(".part").scrollIntoView());
-    await playgroundOf(element).cells.first().waitFor();
-    const title = element.getByText(text("en", "lesson.golden"), { exact: true });
-    for (const part of [element.locator("[part=picture]"), title, output.getByRole("table")]) {
-      await expect(part).toBeInViewport({ ratio: 0.99 });
-    }
-  });
+test("a demo's picture and its whole golden table share the window", async ({ page, site }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const { element, tab } = (await openChapter({ page, site }, "en")).section("acks");
+  await element.evaluate((demo) => demo.closest(".part").scrollIntoView());
+  await tab("watch").click();
+  for (const part of [element.locator("[part=picture]"), element.getByRole("table")]) {
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  }
+});
 
 test("a demo stays beside its long prose", async ({ page, site }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -121,8 +119,7 @@ for (const [kind, lang] of [["tag", "th"], ["frame", "en"]]) {
       await flag("--seq").fill("0..2");
       await run.click();
       await expect(status).toHaveText(pattern(lang, "demo.own"));
-      const verdict = await status.textContent();
-      await playgroundOf(element, lang).choose("play.tools");
+      const words = await status.textContent();
       await element.getByText(text(lang, "embed.title")).click();
       const code = await element.getByRole("textbox", { name: text(lang, `embed.${kind}`) })
         .inputValue();
@@ -134,7 +131,7 @@ for (const [kind, lang] of [["tag", "th"], ["frame", "en"]]) {
           `<!doctype html><meta charset="utf-8"><title>Mine</title>${code}`));
         const copy = demoOn(kind === "tag" ? page : page.frameLocator("iframe"), lang, "dedup");
         await copy.run.click();
-        await expect(copy.status).toHaveText(verdict);
+        await expect(copy.status).toHaveText(words);
         await copy.openFlags();
         await expect(copy.flag("--pid")).toHaveValue("4242");
         await expect(copy.flag("--seq")).toHaveValue("0..2");

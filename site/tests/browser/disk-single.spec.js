@@ -6,7 +6,7 @@ import { expect } from "@playwright/test";
 import { demoCardsOn } from "../support/demo-cards.js";
 import { listen, oneLetterOff, quiet, test } from "../support/disk.js";
 import { misfits } from "../support/fit.js";
-import { demoOn, identical, languages, sizes } from "../support/fixture.js";
+import { demoOn, identical, languages } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { pages } from "../support/pages.js";
 import { openStepMode, playgroundOf } from "../support/playground.js";
@@ -261,7 +261,7 @@ test("the keyboard alone leads from the first page to a run @smoke", async ({ pa
   await tabTo("[part=run]");
   await page.keyboard.press("Enter");
   const demo = demoOn(page, lang, "produce");
-  await expect(demo.status).toHaveText(identical(lang, sizes.produce));
+  await expect(demo.status).toHaveText(identical(lang, "produce"));
   await expect(demo.run).toBeFocused();
   await page.goBack();
   await expectPage(page, sitePage(`${path}index.html`));
@@ -305,7 +305,7 @@ test("what was done is known on the other pages, where nothing can be stored too
       const marks = page.locator(".verified");
       await expect(warning("en")).toBeVisible({ visible: isForbidden });
       await demo.run.click();
-      await expect(demo.status).toHaveText(identical("en", sizes.produce));
+      await expect(demo.status).toHaveText(identical("en", "produce"));
       await page.goto(disk.singleURL("#/03-produce.html"));
       await expectPage(page, sitePage("03-produce.html"));
       await expect(marks.first()).toContainText(text("th", "progress.verified"));

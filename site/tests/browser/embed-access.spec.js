@@ -5,7 +5,7 @@ import { expect } from "@playwright/test";
 import { violations } from "../support/axe.js";
 import { elementOn, put, tag, test } from "../support/element.js";
 import { misfits } from "../support/fit.js";
-import { identical, sizes } from "../support/fixture.js";
+import { identical } from "../support/fixture.js";
 import { TEXT, faint } from "../support/inks.js";
 import { pattern } from "../support/messages.js";
 import { gate } from "../support/server.js";
@@ -23,7 +23,7 @@ test("everything has a name and a role, before a run and after it @smoke",
     await expect(group).toHaveAccessibleName(/produce/);
     expect(await violations(page)).toEqual([]);
     await run.click();
-    await expect(status).toHaveText(identical(lang, sizes.produce));
+    await expect(status).toHaveText(identical(lang, "produce"));
     await expect(reset).toBeVisible();
     await flags.click();
     for (const name of ["--acks", "--batches", "--truncate-tail", "--now-ms"]) {
@@ -61,8 +61,8 @@ test("a run is announced once", async ({ page, write }) => {
   const spoken = () => page.evaluate(() =>
     /** @type {string[]} */ (Reflect.get(document, "spoken")));
   await run.click();
-  await expect(status).toHaveText(identical("en", sizes.recovery));
-  expect(await spoken()).toEqual([expect.stringMatching(identical("en", sizes.recovery))]);
+  await expect(status).toHaveText(identical("en", "recovery"));
+  expect(await spoken()).toEqual([expect.stringMatching(identical("en", "recovery"))]);
 });
 
 test("the focus moves from Stop to Run when the run ends", async ({ page, site, write }) => {
@@ -96,7 +96,7 @@ test("the keyboard alone is enough, and what has the focus is marked",
     }
     expect(await focused()).toBe("Run true");
     await page.keyboard.press("Enter");
-    await expect(status).toHaveText(identical("en", sizes.produce));
+    await expect(status).toHaveText(identical("en", "produce"));
     expect(await focused()).toBe("Run true");
     /** @type {(string | null)[]} */
     const order = [];
@@ -142,7 +142,7 @@ test("every theme has enough contrast on a light and on a dark system",
       expect.soft(await groundOf(page), name).toBe(is);
       expect.soft(await page.evaluate(faint, TEXT), name).toEqual([]);
       await run.click();
-      await expect(status).toHaveText(identical("en", sizes.recovery));
+      await expect(status).toHaveText(identical("en", "recovery"));
       await settled(page);
       expect.soft(await page.evaluate(faint, TEXT), `${name}, after a run`).toEqual([]);
       await flags.click();
@@ -159,7 +159,7 @@ test("forced colours keep the text readable and the focus visible",
     await write({ tags: tag('demo="produce" lang="en"') }, { on: page });
     const { run, status } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(identical("en", sizes.produce));
+    await expect(status).toHaveText(identical("en", "produce"));
     expect(await page.evaluate(faint, TEXT)).toEqual([]);
     await run.press("Tab");
     await page.keyboard.press("Shift+Tab");
@@ -178,7 +178,7 @@ test("at 320 pixels, in a narrow column, and printed: nothing is cut off",
       const { host, run, status, flags, flag } = elementOn(page, 0, "th");
       expect.soft(await page.evaluate(misfits), `${width} px`).toEqual([]);
       await run.click();
-      await expect(status).toHaveText(identical("th", sizes.dedup));
+      await expect(status).toHaveText(identical("th", "dedup"));
       expect.soft(await page.evaluate(misfits), `${width} px, after a run`).toEqual([]);
       if (isPrinted) {
         await page.emulateMedia({ media: "print" });

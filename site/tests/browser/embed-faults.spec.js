@@ -11,7 +11,7 @@ import { expect } from "@playwright/test";
 
 import { FALLBACK, bytesOf, elementOn, fileOf, hear, tag, test } from "../support/element.js";
 import { strict } from "../support/element-rows.js";
-import { identical, sizes } from "../support/fixture.js";
+import { identical } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { broken, empty, gate, half, html, missing } from "../support/server.js";
 import { isExhaustive } from "../support/tier.js";
@@ -23,7 +23,7 @@ const WASM = /\/klog\.lzma\.[0-9a-f]+\.wasm$/;
 const VIEWS = /\/klog-views\.[0-9a-f]+\.js$/;
 const WASM_FILE = fileOf("klog.lzma", ".wasm");
 const VIEWS_FILE = fileOf("klog-views", ".js");
-const IDENTICAL = identical("en", sizes.recovery);
+const IDENTICAL = identical("en", "recovery");
 
 /** What may pass between the press and the end of a run. */
 const STOP_MS = 200;

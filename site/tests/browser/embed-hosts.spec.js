@@ -11,7 +11,7 @@ import { expect } from "@playwright/test";
 import { EVERYTHING, FALLBACK, FILES, bare, elementOn, folder, pageOf, put, shared, test, watch }
   from "../support/element.js";
 import { documented, hold, needsOf, ways } from "../support/element-rows.js";
-import { identical, sizes } from "../support/fixture.js";
+import { identical } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
 import { quoted } from "../support/matrix.js";
 import { directivesOf, policyIn } from "../support/policy.js";
@@ -37,7 +37,7 @@ async function seenIn(root) {
   await expect.poll(() => read("state")).toMatch(/^(same|failed|own|differs)$/);
   const said = await alert.isVisible() ? await alert.innerText() : "";
   const verdict = await status.innerText();
-  if (identical("en", sizes.recovery).test(verdict)) {
+  if (identical("en", "recovery").test(verdict)) {
     await expect(host).toContainText("== Broker restart");
     const isOnMainThread = pattern("en", "error.main-thread").test(said);
     return { kind: isOnMainThread ? "page" : "worker", words: quoted(said) };

@@ -4,14 +4,14 @@
 import { expect } from "@playwright/test";
 
 import { FALLBACK, elementOn, tag, test, watch } from "../support/element.js";
-import { demoOn, identical, open, saveData, sizes } from "../support/fixture.js";
+import { DEMO_NAMES, demoOn, identical, open, saveData } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { isExhaustive } from "../support/tier.js";
 
 /** @import { Page } from "@playwright/test" */
-/** @import { Name } from "../support/fixture.js" */
+/** @import { DEMO_NAMES, Name } from "../support/fixture.js" */
 
-const names = /** @type {Name[]} */ (Object.keys(sizes));
+const names = /** @type {Name[]} */ (DEMO_NAMES);
 /** The page is measured after WARM times, and again after TIMES. */
 const [WARM, TIMES] = isExhaustive ? [20, 60] : [5, 15];
 
@@ -74,7 +74,7 @@ test("five elements, pressed at once: one fetch of each file",
     for (let at = 0; at < 5; at++) await elementOn(page, at).run.click();
     for (let at = 0; at < 5; at++) {
       await expect(elementOn(page, at).status)
-        .toHaveText(identical("en", sizes[names[at % 3] ?? "produce"]));
+        .toHaveText(identical("en", names[at % 3] ?? "produce"));
     }
     const files = other.requests.map((path) => path.replace(/\.[0-9a-f]+\./, "."));
     expect(files.sort()).toEqual(
@@ -100,7 +100,7 @@ test("twenty on a page: one worker, runs in turn, and Stop ends the one that is 
     await expect(all[19]?.host.getByText(FALLBACK) ?? page.locator("none")).toBeVisible();
     for (const [at, { status, run }] of all.entries()) {
       if (at === 19) await run.click();
-      await expect(status).toHaveText(identical("en", sizes[names[at % 3] ?? "produce"]));
+      await expect(status).toHaveText(identical("en", names[at % 3] ?? "produce"));
       await expect.poll(() => page.workers()).toHaveLength(1);
     }
     expect(site.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);

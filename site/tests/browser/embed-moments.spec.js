@@ -3,11 +3,11 @@
 import { expect } from "@playwright/test";
 
 import { FALLBACK, elementOn, hear, put, tag, test } from "../support/element.js";
-import { identical, sizes } from "../support/fixture.js";
+import { identical } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { gate, missing } from "../support/server.js";
 
-const SAME = identical("en", sizes.recovery);
+const SAME = identical("en", "recovery");
 
 test("run() right after a stop, reset, change or removal starts a new run",
   async ({ page, write }) => {
@@ -56,7 +56,7 @@ test("a flag that changes while the engine loads is used by that run",
     await expect.poll(() => site.requests.join()).toContain(".wasm");
     await set({ seq: "7..9" });
     letGo();
-    await expect(status).toHaveText(identical("en", sizes.dedup));
+    await expect(status).toHaveText(identical("en", "dedup"));
   });
 
 test("a flag that changes while a run waits for its turn stops that run",

@@ -7,9 +7,10 @@ import { expect } from "@playwright/test";
 import { golden } from "../support/dist.js";
 import { FALLBACK, elementOn, tag, test } from "../support/element.js";
 import { misfits } from "../support/fit.js";
-import { identical, sizes } from "../support/fixture.js";
+import { identical, verdict } from "../support/fixture.js";
 import { TEXT, faint } from "../support/inks.js";
 import { pattern, text } from "../support/messages.js";
+import { playgroundOf } from "../support/playground.js";
 import { changed } from "../support/server.js";
 import { settled } from "../support/use.js";
 
@@ -37,8 +38,7 @@ test("an English element shows English, has the Thai a tab away, and returns the
     const { host, run, status, output } = elementOn(page);
     const [english, thai] = ["en", "th"].map((lang) => goldenIn(lang, "recovery.txt"));
     await run.click();
-    await expect(status).toHaveText(
-      text("en", "demo.same-both", { bytes: english.length, thai: thai.length }));
+    await expect(status).toHaveText(identical("en", "recovery"));
     await expect(output).toContainText("Recovery scans 6 batches.");
     await expect(output).not.toContainText(/[ก-๛]/);
     await host.getByRole("switch", { name: text("en", "demo.exact") }).check();
@@ -46,6 +46,7 @@ test("an English element shows English, has the Thai a tab away, and returns the
       await tab(host, lang).click();
       await expect(tab(host, lang)).toHaveAttribute("aria-pressed", "true");
       await expect(output).toHaveAttribute("lang", lang);
+      await expect(status).toHaveText(verdict("en", "same", { bytes: want.length }));
       expect(await output.textContent()).toBe(want.toString());
       expect(await host.evaluate(({ result }) => result.text)).toBe(thai.toString());
     }
@@ -125,7 +126,7 @@ test("the verdict and the hex dump cover the whole output, or only the chosen se
     for (const [at, want, sections] of [[0, file, 6], [1, Buffer.from(acks), 1]]) {
       const { host, run, status, output } = elementOn(page, at, "th");
       await run.click();
-      await expect(status).toHaveText(text("th", "demo.same", { bytes: want.length }));
+      await expect(status).toHaveText(verdict("th", "same", { bytes: want.length }));
       await expect(output.getByText(/^== /)).toHaveCount(sections);
       await toggle(host, "th", "demo.bytes");
       expect(await dumped(host)).toEqual(want);
@@ -133,15 +134,16 @@ test("the verdict and the hex dump cover the whole output, or only the chosen se
     }
   });
 
-test("the stage comes with the first run, and plays the reader's flags @smoke",
+test("Watch plays the reader's flags @smoke",
   async ({ page, write }) => {
     await write({ lang: "th", tags: tag('demo="dedup" section="resend" seq="3..5"') });
-    const { host, run, status } = elementOn(page, 0, "th");
+    const { host, status, tab: tabOf } = elementOn(page, 0, "th");
     const timeline = host.getByRole("slider", { name: text("th", "player.timeline") });
     await expect(timeline).toHaveCount(0);
-    await run.click();
+    await tabOf("watch").click();
     await expect(status).toHaveText(pattern("th", "demo.own"));
     await timeline.press("End");
+    await playgroundOf(host, "th").choose("play.tools");
     await host.getByRole("button", { name: text("th", "player.state") }).click();
     await expect(host.getByRole("listitem").filter({ hasText: "3..5" }).first()).toBeVisible();
   });
@@ -159,7 +161,7 @@ test("an invalid flag opens the panel, and its field gets the error and the focu
     await flag("--seq").fill("7..9");
     await expect(flag("--seq")).toHaveAttribute("aria-invalid", "false");
     await flag("--seq").press("Enter");
-    await expect(status).toHaveText(identical("th", sizes.dedup));
+    await expect(status).toHaveText(identical("th", "dedup"));
   });
 
 test("open panels stay open, and show the next run", async ({ page, write }) => {
@@ -180,12 +182,20 @@ test("with every panel open, nothing is cut off at 320 pixels or too faint in ei
     await page.setViewportSize({ width: 320, height: 640 });
     for (const [name, theme] of [["produce", "light"], ["dedup", "dark"]]) {
       await write({ tags: tag(`demo="${name}" lang="en" theme="${theme}"`) });
-      const { host, run } = elementOn(page);
+      const { host, run, tab: tabOf } = elementOn(page);
+      const check = async (what) => {
+        await settled(page);
+        expect.soft(await page.evaluate(misfits), `${name}, ${what}`).toEqual([]);
+        expect.soft(await page.evaluate(faint, TEXT), `${name}, ${what}, ${theme}`).toEqual([]);
+      };
       await run.click();
       for (const key of ["demo.bytes", "run.flags"]) await toggle(host, "en", key);
+      await check("Output");
+      await tabOf("watch").click();
       await host.getByRole("slider").press("End");
-      await settled(page);
-      expect.soft(await page.evaluate(misfits), name).toEqual([]);
-      expect.soft(await page.evaluate(faint, TEXT), `${name}, ${theme}`).toEqual([]);
+      await check("Watch");
+      await tabOf("files").click();
+      await host.getByRole("slider").press("ArrowLeft");
+      await check("Files");
     }
   });

@@ -4,13 +4,13 @@ import { expect } from "@playwright/test";
 
 import { FALLBACK, elementOn, fileOf, hear, put, tag, test, watch } from "../support/element.js";
 import { strict } from "../support/element-rows.js";
-import { identical, sizes } from "../support/fixture.js";
+import { DEMO_NAMES, identical } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { gate } from "../support/server.js";
 
-/** @import { Name } from "../support/fixture.js" */
+/** @import { DEMO_NAMES, Name } from "../support/fixture.js" */
 
-const names = /** @type {Name[]} */ (Object.keys(sizes));
+const names = /** @type {Name[]} */ (DEMO_NAMES);
 
 /** @param {string[]} paths */
 const wasmFiles = (paths) => paths.filter((path) => path.endsWith(".wasm"));
@@ -27,7 +27,7 @@ test("all three demos are identical, and the author's text stays until then @smo
       await expect(host.getByText(FALLBACK)).toBeVisible();
       await expect(stop).toBeHidden();
       await run.click();
-      await expect(status).toHaveText(identical(lang, sizes[name]));
+      await expect(status).toHaveText(identical(lang, name));
       await expect(host.getByText(FALLBACK)).toBeHidden();
       await expect(run).toBeFocused();
       await expect(alert).toBeHidden();
@@ -51,7 +51,7 @@ test("attributes set the flags, and Reset restores them",
     await flag("--seq").fill("7..9");
     await flag("--pid").fill("1000");
     await flag("--pid").press("Enter");
-    await expect(status).toHaveText(identical("en", sizes.dedup));
+    await expect(status).toHaveText(identical("en", "dedup"));
     await expect(host).toHaveAttribute("seq", "0..0");
     await reset.click();
     await expect(flag("--seq")).toHaveValue("0..0");
@@ -97,7 +97,7 @@ test("changed attributes apply to the next run; an invalid one is reported, not 
     await expect(status).toHaveText(pattern("en", "demo.own"));
     await set({ batches: null, demo: "recovery" });
     await run.click();
-    await expect(status).toHaveText(identical("en", sizes.recovery));
+    await expect(status).toHaveText(identical("en", "recovery"));
     await set({ demo: "none", loading: "soon", theme: "blue", lang: "fr", timeout: "-1",
       section: "no-such", base: "http://[" });
     expect(await Promise.all(["demo", "loading", "theme", "timeout", "base"].map(read)))
@@ -184,7 +184,7 @@ test("loading decides when to fetch: on a click, near the window, or at once",
     const { run, status, read } = elementOn(page);
     await expect.poll(() => read("state")).toBe("idle"); // loaded, but not run
     await run.click();
-    await expect(status).toHaveText(identical("en", sizes.recovery));
+    await expect(status).toHaveText(identical("en", "recovery"));
     expect(wasmFiles(site.requests)).toHaveLength(2);
   });
 
@@ -219,9 +219,9 @@ test("a move keeps the result and the run; removal stops the run",
     await write({ tags: `${tag('demo="recovery" lang="en"')}<section id=there></section>` });
     const { host, run, status, read } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(identical("en", sizes.recovery));
+    await expect(status).toHaveText(identical("en", "recovery"));
     await host.evaluate((element) => document.querySelector("#there")?.append(element));
-    await expect(status).toHaveText(identical("en", sizes.recovery));
+    await expect(status).toHaveText(identical("en", "recovery"));
     expect(await read("state")).toBe("same");
     await expect(host).toContainText("== Broker restart");
 
@@ -264,7 +264,7 @@ test("cloned, adopted or inside a shadow root, it renders once",
       const { host, run, status } = elementOn(page, at);
       await expect(host.getByRole("button", { name: "Run", exact: true })).toHaveCount(1);
       await run.click();
-      await expect(status).toHaveText(identical("en", sizes.recovery));
+      await expect(status).toHaveText(identical("en", "recovery"));
     }
     expect(seen).toEqual([]);
   });
@@ -281,7 +281,7 @@ test("two versions on a page: the first stays, and nothing is thrown",
     for (const at of [0, 1]) {
       const { run, status } = elementOn(page, at);
       await run.click();
-      await expect(status).toHaveText(identical("en", sizes.recovery));
+      await expect(status).toHaveText(identical("en", "recovery"));
     }
     expect(other.requests.filter((path) => !path.endsWith("klog-demo.mjs"))).toEqual([]);
     expect(wasmFiles(site.requests)).toHaveLength(1);
@@ -298,7 +298,7 @@ test("base says where the files are, and worker-url has a worker from the page's
       "worker-src": "'self'" })("") });
     const { run, status, alert } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(identical("en", sizes.recovery));
+    await expect(status).toHaveText(identical("en", "recovery"));
     await expect(alert).toBeHidden();
     expect(page.workers().map((each) => each.url())).toEqual([`${site.url}embed/${worker}`]);
     expect(wasmFiles(site.requests)).toEqual([]);
@@ -329,7 +329,7 @@ test("nothing is put on the page's global object, and no prototype is changed",
     await write();
     const { run, status } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(identical("en", sizes.recovery));
+    await expect(status).toHaveText(identical("en", "recovery"));
     const added = await page.evaluate(() => {
       const first = new Set(Reflect.get(document, "atFirst"));
       return Object.getOwnPropertyNames(globalThis).filter((name) => !first.has(name)
@@ -356,7 +356,7 @@ test("an author's style sheet reaches parts, properties and states",
     await expect(run).toHaveCSS("color", "rgb(4, 5, 6)");
     await expect(host).toHaveCSS("outline-width", "0px");
     await run.click();
-    await expect(status).toHaveText(identical("en", sizes.recovery));
+    await expect(status).toHaveText(identical("en", "recovery"));
     await expect(host).toHaveCSS("outline-width", "3px");
     await expect(host.locator("[part~=output]").first()).toHaveCSS("border-top-width", "7px");
     await expect(host.locator("[part~=output]").first()).toHaveCSS("color", "rgb(1, 2, 3)");

@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { demoOf, identical, sizes, test } from "../support/fixture.js";
+import { demoOf, identical, test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
 import { expectUncovered } from "../support/in-view.js";
 import { text } from "../support/messages.js";
@@ -171,6 +171,6 @@ for (const [name, demo] of [["03-produce", "produce"], ["07-idem", "dedup"],
     await page.goto(`${site.url}${name}.html`);
     const { run, status } = demoOf(page.locator("main > .part klog-demo:not([section])"), "th");
     await run.click();
-    await expect(status).toHaveText(identical("th", sizes[demo]));
+    await expect(status).toHaveText(identical("th", demo));
   });
 }

@@ -3,11 +3,11 @@
 
 import { expect } from "@playwright/test";
 
-import { demoOn, identical, open, sizes, test } from "../support/fixture.js";
+import { DEMO_NAMES, demoOn, identical, open, test } from "../support/fixture.js";
 import { isExhaustive } from "../support/tier.js";
 
 /** @import { Page } from "@playwright/test" */
-/** @import { Name } from "../support/fixture.js" */
+/** @import { DEMO_NAMES, Name } from "../support/fixture.js" */
 
 /** The page is measured after WARM runs, and again after RUNS. */
 const [WARM, RUNS] = isExhaustive ? [60, 150] : [6, 24];
@@ -36,12 +36,12 @@ test(`${RUNS} runs in one page: one worker, memory stays what it was`,
   async ({ page, site, browserName }) => {
     test.slow();
     await open({ page, site }, "en", "produce");
-    const names = /** @type {Name[]} */ (Object.keys(sizes));
+    const names = /** @type {Name[]} */ (DEMO_NAMES);
     let warm = { bytes: NaN, nodes: NaN, listeners: NaN };
     for (let i = 1; i <= RUNS; i++) {
       const name = names[i % names.length] ?? "produce";
       const { words } = await demoOn(page, "en", name).element.evaluate((demo) => demo.run());
-      expect(words).toMatch(identical("en", sizes[name]));
+      expect(words).toMatch(identical("en", name));
       if (i === WARM) warm = await held(page, browserName);
     }
     const last = await held(page, browserName);

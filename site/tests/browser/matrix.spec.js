@@ -5,7 +5,7 @@ import { expect } from "@playwright/test";
 
 import { built, host } from "../support/deploy.js";
 import { test } from "../support/disk.js";
-import { demoOn, identical, sizes } from "../support/fixture.js";
+import { demoOn, identical } from "../support/fixture.js";
 import { documented, hold, others, quoted, rows } from "../support/matrix.js";
 import { pattern, text } from "../support/messages.js";
 import { save } from "../support/offline.js";
@@ -31,7 +31,7 @@ async function seenIn(root) {
     .toHaveAttribute("data-state", /^(same|failed|differs)$/);
   const words = quoted(...notices, ...await alert.allInnerTexts());
   const verdict = await status.innerText();
-  if (identical("en", sizes.recovery).test(verdict)) {
+  if (identical("en", "recovery").test(verdict)) {
     return { kind: pattern("en", "error.main-thread").test(words) ? "page" : "worker", words };
   }
   expect(verdict).toBe(text("en", "run.failed"));

@@ -35,7 +35,7 @@ for (const [what, from, readMs, topMs, to] of /** @type {const} */ ([
     await page.clock.install();
     await page.goto(site.url + from);
     await unfold(page);
-    await page.locator("klog-demo .printed").last().waitFor();
+    await page.locator("klog-demo [part=output]").last().waitFor();
     // Otherwise the time that a busy machine takes would count as reading.
     await page.clock.pauseAt(Date.now() + 60_000);
     await scroll(page, "differences");

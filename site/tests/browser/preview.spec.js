@@ -10,7 +10,7 @@ import { createInterface } from "node:readline";
 
 import { test as base, expect } from "@playwright/test";
 
-import { demoOn, identical, sizes } from "../support/fixture.js";
+import { demoOn, identical } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { makeSmallCourse, repository } from "../support/small-course.js";
 import { isFull } from "../support/tier.js";
@@ -59,7 +59,7 @@ test("a page that opens before its engine waits, and runs", async ({ page, conte
   test.setTimeout(BUILD_MS);
   const url = await builder.url;
   const expectIdentical = (name) =>
-    expect(demoOn(page, "en", name).status).toHaveText(identical("en", sizes[name]));
+    expect(demoOn(page, "en", name).status).toHaveText(identical("en", name));
   const auditPage = await context.newPage();
   await auditPage.goto(`${url}en/check.html`);
   await page.goto(`${url}en/demos.html`);

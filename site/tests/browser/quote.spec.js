@@ -28,8 +28,9 @@ const quote = (block, attributes = `run="${COMMAND}"`) =>
 function quoteOn(page, at = 0, lang = "en") {
   const host = page.locator("klog-quote").nth(at);
   const button = (key) => host.getByRole("button", { name: text(lang, key), exact: true });
+  const tab = (name) => host.getByRole("tab", { name: text(lang, `tab.${name}`), exact: true });
   return { host, run: button("run.run"), stop: button("run.stop"), reset: button("run.reset"),
-    output: button("quote.output"), watch: button("quote.watch"),
+    output: tab("output"), watch: tab("watch"), files: tab("files"),
     status: host.getByRole("status").first(), alert: host.getByRole("alert"),
     command: host.getByRole("textbox"), marked: host.locator("[part=output] mark") };
 }

@@ -5,9 +5,8 @@ import { expect } from "@playwright/test";
 
 import { openChapter } from "../support/chapter.js";
 import { golden } from "../support/dist.js";
-import { demoOf, demoOn, identical, open, saveData, sizes, test } from "../support/fixture.js";
+import { DEMO_NAMES, demoOn, identical, open, saveData, test, verdict } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
-import { playgroundOf } from "../support/playground.js";
 import { changed, gate, missing } from "../support/server.js";
 import { exhaustiveIf } from "../support/tier.js";
 
@@ -27,10 +26,10 @@ async function openWithFlags(given, lang, name) {
 
 test("all three demos are identical, with one worker @smoke @fast", async ({ page, site }) => {
   await open({ page, site }, "th", "produce");
-  for (const [name, size] of Object.entries(sizes)) {
+  for (const name of DEMO_NAMES) {
     const { run, status, alert } = demoOn(page, "th", name);
     await run.click();
-    await expect(status).toHaveText(identical("th", size));
+    await expect(status).toHaveText(identical("th", name));
     await expect(run).toBeFocused();
     await expect(alert).toBeHidden();
   }
@@ -39,7 +38,7 @@ test("all three demos are identical, with one worker @smoke @fast", async ({ pag
 
 test("the engine loads when a demo nears the window, and only once @firefox",
   async ({ page, site }) => {
-    await page.setViewportSize({ width: 320, height: 240 }); // the first demo is far below
+    await page.setViewportSize({ width: 320, height: 100 }); // the first demo is far below
     await page.goto(`${site.url}en/demos.html`);
     const { element, run, status } = demoOn(page, "en", "produce");
     await expect(run).toBeVisible();
@@ -85,7 +84,7 @@ for (const lang of ["th", "en"]) {
 test("a download that fails before any click is not reported, and Run tries again",
   async ({ page, site }) => {
     site.spoil(WASM, missing);
-    await page.setViewportSize({ width: 320, height: 240 });
+    await page.setViewportSize({ width: 320, height: 100 });
     await page.goto(`${site.url}en/demos.html`);
     const demo = demoOn(page, "en", "produce");
     await demo.element.evaluate((element) => new Promise((resolve) => {
@@ -133,8 +132,7 @@ test("editing a flag discards the verdict, and a loading run uses the new value"
     await demo.run.click();
     await demo.flag("--now-ms").fill("1");
     wasm.letGo();
-    await expect(demo.status).toHaveText(
-      text("th", "demo.own", { bytes: sizes.recovery, lines: 0 }));
+    await expect(demo.status).toHaveText(verdict("th", "own", { bytes: "1,505", lines: 0 }));
     const marked = demo.output.locator("[data-state=same]");
     await expect(marked).not.toHaveCount(0);
     await demo.flag("--now-ms").fill("2");
@@ -162,40 +160,3 @@ test("a byte that the engine prints differently is located, for the golden flags
       await expect(demo.status).toHaveText(pattern(lang, "demo.own"));
     }
   });
-
-test("Run plays a section from its opening state, and nothing moves @firefox",
-  async ({ page, site }) => {
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto(`${site.url}en/07-idem.html`);
-    const element = page.locator("klog-demo[section=resend]");
-    const { run, status } = demoOf(element, "en");
-    const { cells, sentence, timeline } = playgroundOf(element);
-    await run.evaluate((button) => button.scrollIntoView({ block: "center" }));
-    const top = async () => (await run.boundingBox()).y - (await element.boundingBox()).y;
-    const before = await top();
-    await expect(cells.last()).toHaveAccessibleName(/^#9, offset 9/);
-    await run.click();
-    await expect(status).toHaveText(identical("en"));
-    expect(await top()).toBeCloseTo(before, 0);
-    await timeline.press("End");
-    await expect(sentence).toContainText("A duplicate is a success");
-    await expect(cells.last()).toHaveAccessibleName(/^#9, offset 9/);
-    await expect(page.locator("klog-demo[section=semantics]").getByRole("slider")).toHaveCount(0);
-  });
-
-test("the stage follows the flags, and the result has no story", async ({ page, site }) => {
-  const demo = (await openChapter({ page, site }, "th")).section("torn-tail");
-  const { cells, sentence } = playgroundOf(demo.element, "th");
-  await demo.openFlags();
-  await expect(cells.last()).toHaveAccessibleName(/^#12/);
-  await demo.flag("--batches").fill("1");
-  await expect(sentence).toHaveText(text("th", "demo.other-flags"));
-  await demo.run.click();
-  await expect(cells.last()).toHaveAccessibleName(/^#[57]/);
-  expect(await demo.element.evaluate(({ result }) => Object.keys(result))).not.toContain("story");
-  await demo.flag("--truncate-tail").uncheck();
-  await demo.run.click();
-  await expect(sentence).toHaveText(text("th", "demo.no-section"));
-  await demo.reset.click();
-  await expect(cells.last()).toHaveAccessibleName(/^#12/);
-});

@@ -89,23 +89,3 @@ test("a what-if that prints something else is not called identical", async ({ pa
   await play(await steps.count() - 1);
   await expect(status).toHaveText(pattern("en", "play.differs"));
 });
-
-for (const { path, lang } of pagesWith('class="card demo-strip"')) {
-  test(`${path} runs its demo from a phone's first screen${path === "03-produce.html"
-    ? " @smoke" : ""}`, async ({ page, site }) => {
-    await page.setViewportSize(PHONE);
-    await page.goto(site.url + path);
-    const strip = page.locator(".demo-strip");
-    await expect(strip).toBeInViewport({ ratio: 1 });
-    await expect(page.locator(".guide-step").first()).toBeInViewport({ ratio: 0.99 });
-    await strip.getByRole("button").click();
-    await expect(strip.getByRole("status")).toContainText(text(lang, "demo.strip.same"));
-    expect(await page.evaluate(() => scrollY)).toBe(0);
-    await strip.getByRole("link").click();
-    const demo = page.locator("klog-demo:not([section])");
-    await expect(demo.locator("[part=output]")).toBeInViewport({ ratio: 0.9 });
-    await expect(demo.locator("[part=status]")).toBeInViewport();
-    await page.goBack();
-    await expect(strip).toBeInViewport();
-  });
-}

@@ -4,7 +4,7 @@
 import { expect } from "@playwright/test";
 
 import { built, courseOf, derived, marked } from "../support/deploy.js";
-import { demoOn, identical, languages, saveData, sizes } from "../support/fixture.js";
+import { demoOn, identical, languages, saveData } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { answerQuiz, cacheNames, footOf, isSaved, registrations, save, test }
   from "../support/offline.js";
@@ -81,7 +81,7 @@ test("a new version is offered in all tabs, and taken in all when one takes it",
     await page.goto(`${url}demos.html`);
     const demo = demoOn(page, lang, "recovery");
     await demo.run.click();
-    await expect(demo.status).toHaveText(identical(lang, sizes.recovery));
+    await expect(demo.status).toHaveText(identical(lang, "recovery"));
     await isOf(page, second, true);
   });
 
@@ -145,7 +145,7 @@ test("a run under way when another tab moves is ended with its own build",
     await expect(page.getByText(MARK)).toBeVisible();
     await isOf(page, second, true);
     await letGo(page);
-    await expect(demo.status).toHaveText(identical("en", sizes.recovery));
+    await expect(demo.status).toHaveText(identical("en", "recovery"));
     await isOf(other, first, false);
     expect(await savedBuilds(page)).toEqual(
       [courseOf(first).build, courseOf(second).build].sort());

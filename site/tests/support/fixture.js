@@ -45,16 +45,33 @@ export const languages = Object.fromEntries([["th", ""], ["en", "en/"]].map(([la
   [lang, { path, run: text(lang, "run.run"), stop: text(lang, "run.stop"),
     reset: text(lang, "run.reset") }]));
 
-/** The sizes of the Thai golden files, as the status line prints them. */
-export const sizes = { produce: "4,664", dedup: "6,263", recovery: "1,505" };
+/** The sizes of the golden files, as the status line prints them. */
+const SIZES = {
+  th: { produce: "4,664", dedup: "6,263", recovery: "1,505" },
+  en: { produce: "2,750", dedup: "3,019", recovery: "815" },
+};
+
+/** @type {Name[]} */
+export const DEMO_NAMES = ["produce", "dedup", "recovery"];
+
+/**
+ * Matches a demo's verdict. The values that are not given match anything.
+ * @param {Lang} lang
+ * @param {"same" | "own" | "differs"} state
+ * @param {object} [values]
+ */
+export function verdict(lang, state, values) {
+  const [headline, detail] = [`demo.${state}`, `demo.detail.${state}`]
+    .map((key) => pattern(lang, key, values).source.replaceAll("\\xa0", "\\s"));
+  return new RegExp(`${headline} ${detail}`);
+}
 
 /**
  * Matches the verdict on a run that is identical to the golden output.
  * @param {Lang} lang
- * @param {string} [bytes] of the Thai output
+ * @param {Name} [name] of the demo, if all of it is shown
  */
-export const identical = (lang, bytes) => lang === "th" ? pattern(lang, "demo.same", { bytes })
-  : pattern(lang, "demo.same-both", { thai: bytes });
+export const identical = (lang, name) => verdict(lang, "same", { bytes: SIZES[lang][name] });
 
 /**
  * A <klog-demo> as a reader finds it.
@@ -70,7 +87,9 @@ export function demoOf(element, lang) {
     reset: button(languages[lang].reset),
     status: element.getByRole("status").first(),
     alert: element.getByRole("alert"),
-    output: element.getByRole("group", { name: text(lang, "demo.output"), exact: true }),
+    output: element.locator("[part=output]"),
+    /** @param {"output" | "watch" | "files"} name */
+    tab: (name) => element.getByRole("tab", { name: text(lang, `tab.${name}`), exact: true }),
     openFlags: () => element.getByText(text(lang, "run.flags"), { exact: true }).click(),
     /** @param {string} flag with dashes; the flags must be open */
     flag: (flag) => element.getByLabel(flag),

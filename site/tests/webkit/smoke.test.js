@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { built, host } from "../support/deploy.js";
 import { makeDisk } from "../support/disk.js";
 import { pageOf } from "../support/element.js";
-import { identical, sizes } from "../support/fixture.js";
+import { DEMO_NAMES, identical } from "../support/fixture.js";
 import { solutionOf } from "../support/level.js";
 import { pattern } from "../support/messages.js";
 import { PROBE_RESULTS, inlineProbe } from "../support/probe.js";
@@ -20,7 +20,7 @@ test("WebKitGTK", async (t) => {
   t.after(disk.remove);
   const browser = await startBrowser(t);
 
-  async function run(url, demo, verdict = identical("en", sizes[demo])) {
+  async function run(url, demo, verdict = identical("en", demo)) {
     const scope = `klog-demo[demo=${demo}]`;
     await browser.goto(url);
     await browser.press(scope, pattern("en", "run.run"));
@@ -31,7 +31,7 @@ test("WebKitGTK", async (t) => {
     assert.deepEqual(await browser.evaluate(inlineProbe()), PROBE_RESULTS);
   });
   const demos = `${server.origin}/en/demos.html`;
-  for (const demo of Object.keys(sizes)) await t.test(`runs ${demo}`, () => run(demos, demo));
+  for (const demo of DEMO_NAMES) await t.test(`runs ${demo}`, () => run(demos, demo));
   await t.test("runs embedded", () => run(`${server.origin}/lesson/`, "recovery"));
   await t.test("runs a playground", async () => {
     await browser.goto(`${server.origin}/en/playground.html`);
