@@ -94,7 +94,8 @@ var mayImport = map[string]struct {
 		"engine/internal/storage/oserr"},
 		"the engine runs on any file system; use vfs.FS"},
 	"syscall/js": {[]string{"wasm/bridge", "wasm/internal/lesson", "wasm/edge", "wasm/inspector",
-		"wasm/internal/demos", "wasm/internal/host", "scripts/site/toolchain/probe"},
+		"wasm/internal/demos", "wasm/internal/host", "wasm/internal/hostfs",
+		"scripts/site/toolchain/probe"},
 		"let wasm/bridge talk to JavaScript"},
 	"math/rand": {[]string{"scripts/"},
 		"a run is the same every time: no random source"},
@@ -113,7 +114,7 @@ var mayImport = map[string]struct {
 }
 
 var hackpadEdges = []string{"engine/vfs", "engine/crashfs", "scripts/klog",
-	"wasm/lesson", "wasm/edge"}
+	"wasm/lesson", "wasm/edge", "wasm/internal/hostfs"}
 
 const hackpadFix = "its pitfalls are known in engine/vfs alone: use vfs.FS"
 

@@ -174,11 +174,19 @@ func (c *claimed) abandon() error {
 // ownFiles gives the files and directories of an earlier demo, and ErrForeign where there is
 // anything else.
 func ownFiles(fsys vfs.FS, dir string) (files, dirs []string, err error) {
-	files, dirs, err = tree(fsys, dir)
+	// Without a marker the first file decides, so a large directory is not listed to its end.
+	_, err = fsys.Stat(path.Join(dir, MarkerName))
+	unmarked := errors.Is(err, fs.ErrNotExist)
+	files, dirs, err = tree(fsys, dir, func(name string) error {
+		if unmarked && !isMarker(name) {
+			return foreign(dir, name, "was not written by a demo")
+		}
+		return nil
+	})
 	if err != nil {
 		return nil, nil, err
 	}
-	own, err := readMarker(fsys, dir, files)
+	own, err := readMarker(fsys, dir)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -191,8 +199,8 @@ func ownFiles(fsys vfs.FS, dir string) (files, dirs []string, err error) {
 func isMarker(name string) bool { return name == MarkerName || name == RunningName }
 
 // tree lists what is below dir: files and directories by their paths below it, parents
-// before what is in them.
-func tree(fsys vfs.FS, dir string) (files, dirs []string, err error) {
+// before what is in them. It stops at the first file that check refuses.
+func tree(fsys vfs.FS, dir string, check func(string) error) (files, dirs []string, err error) {
 	var walk func(sub string) error
 	walk = func(sub string) error {
 		entries, err := fsys.ReadDir(path.Join(dir, sub))
@@ -204,6 +212,9 @@ func tree(fsys vfs.FS, dir string) (files, dirs []string, err error) {
 			switch {
 			case isLockFile(e):
 			case e.Regular:
+				if err := check(name); err != nil {
+					return err
+				}
 				files = append(files, name)
 			case e.Dir:
 				dirs = append(dirs, name)
@@ -224,15 +235,10 @@ func foreign(dir, name, why string) error {
 	return fmt.Errorf("%w: %s %s; choose an empty directory", ErrForeign, path.Join(dir, name), why)
 }
 
-// readMarker gives the files that the marker lists; none where there is nothing at all.
-func readMarker(fsys vfs.FS, dir string, files []string) (map[string]written, error) {
+// readMarker gives the files that the marker lists; none where there is no marker.
+func readMarker(fsys vfs.FS, dir string) (map[string]written, error) {
 	st, err := fsys.Stat(path.Join(dir, MarkerName))
 	if errors.Is(err, fs.ErrNotExist) {
-		for _, name := range files {
-			if !isMarker(name) {
-				return nil, foreign(dir, name, "was not written by a demo")
-			}
-		}
 		return nil, nil
 	}
 	if err != nil {

@@ -142,6 +142,19 @@ func TestDirectoryThatNoDemoWroteIsLeftAlone(t *testing.T) {
 	}
 }
 
+func TestAForeignDirectoryIsNotListedToItsEnd(t *testing.T) {
+	fsys := vfstest.Memory()
+	for _, name := range []string{"d/a/file", "d/b/file", "d/c/file"} {
+		write(t, fsys, name, "mine")
+	}
+	fsys.Forget()
+	spec, _ := demo.SpecOf("recovery")
+	_, err := demo.Do(spec, fsys, demo.Options{Dir: "d"})
+	if lists := fsys.Count("readdir"); !errors.Is(err, demo.ErrForeign) || lists != 2 {
+		t.Errorf("listed %d directories, want d and d/a; error %v", lists, err)
+	}
+}
+
 // refused tells whether a directory was left alone.
 func refused(err error) bool {
 	return errors.Is(err, demo.ErrForeign) || errors.Is(err, demo.ErrRunning)

@@ -21,7 +21,7 @@ type File struct {
 // Errors: the file system's.
 func ReadFiles(fsys vfs.FS, dir string) ([]File, error) {
 	dir = cmp.Or(dir, defaultDir)
-	names, _, err := tree(fsys, dir)
+	names, _, err := tree(fsys, dir, func(string) error { return nil })
 	if err != nil {
 		return nil, err
 	}

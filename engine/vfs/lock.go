@@ -1,6 +1,10 @@
 package vfs
 
-import "errors"
+import (
+	"errors"
+
+	"kaenlog/engine/kerr"
+)
 
 // LockFileName is the lock file in a Kafka data root. Windows cannot lock a directory, so there
 // a locked directory also gets an empty file of this name. The file alone locks nothing.
@@ -20,6 +24,12 @@ type Locker interface {
 	//
 	// Errors: ErrInUse, also if this process holds the lock; the file system's.
 	Lock(dir string, o LockOptions) (unlock func(), err error)
+}
+
+// LockedError returns a Locker's error for a directory that another writer has locked. It is an
+// ErrInUse.
+func LockedError(dir string) error {
+	return ErrInUse.WithMsg("locked by another writer; stop it and retry").In(dir, kerr.NoPos)
 }
 
 // Lock locks dir as Locker describes. It does nothing on a file system without OS files.

@@ -28,8 +28,7 @@ func (a *adapter) Lock(dir string, o LockOptions) (func(), error) {
 	}
 	own, err := lockDir(osDir)
 	if errors.Is(err, ErrInUse) {
-		return nil, ErrInUse.WithMsg("locked by another writer; stop it and retry").
-			In(dir, kerr.NoPos)
+		return nil, LockedError(dir)
 	} else if err != nil {
 		return nil, fmt.Errorf("locking %s: %w", dir, err)
 	}

@@ -1,13 +1,11 @@
-// kaen-log produce-demo, and the other demos: the engine runs klog's own command line in memory.
+// kaen-log produce-demo, and the other demos: the engine runs klog's own command line, and this
+// gives it the disk for --dir.
 
-import { callCommand } from "../runtime/calls.js";
+import { place } from "./disk.js";
 
 /** @import { Caller } from "../runtime/calls.js" */
 
 export const DEMO_COMMANDS = __KLOG_DEMOS__.flatMap(({ commands }) => commands);
-
-const NO_DIR = "--dir is not available, because this command writes no files: " +
-  "leave it out, or use klog";
 
 /**
  * @param {Caller} engine
@@ -15,12 +13,7 @@ const NO_DIR = "--dir is not available, because this command writes no files: " 
  * @returns {Promise<number>} the exit status
  */
 export async function demo(engine, words) {
-  const { bytes, stderr, exit, flags } = await callCommand(engine, words);
-  // The engine has used a directory in memory, and its output would claim that files were written.
-  if (flags?.dir) {
-    process.stderr.write(`kaen-log: ${words[0]}: ${NO_DIR}\n`);
-    return 2;
-  }
+  const { bytes, stderr = "", exit = 0 } = await engine.call("demoLine", [words, { place }]);
   process.stdout.write(bytes);
   process.stderr.write(stderr);
   return exit;

@@ -14,6 +14,7 @@ const USAGE = `usage: kaen-log play [FILE] [OPTIONS]     run a scenario; see kae
        kaen-log version
 
 DEMO is one of ${__KLOG_DEMOS__.map(({ commands }) => commands[0]).join(", ")}.
+A demo runs in memory, or with --dir PATH writes its segments there, as klog does.
 `;
 const COMMANDS = ["play", "check", "render", ...DEMO_COMMANDS];
 

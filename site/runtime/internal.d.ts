@@ -135,7 +135,7 @@ export interface RecoveryBatch {
 
 /** The exports of the lessons' wasm module. */
 export type LessonMethod = "demo" | "run" | "play" | "playground" | "inspect"
-  | "experiment" | "check" | "recovery" | "playLine" | "runDemo" | "parseDemo";
+  | "experiment" | "check" | "recovery" | "playLine" | "demoLine" | "runDemo" | "parseDemo";
 /** An export of the lessons' module, the audit's, the HTTP API or the inspector. */
 export type Method = LessonMethod | "audit" | "workshop" | "fetch" | "report" | "batches" | "batch"
   | "sample";
@@ -159,6 +159,8 @@ export interface Exports {
   check(exercise: object): Promise<RawAnswer>;
   /** read returns a file's bytes, or why it cannot; so this call cannot go to a worker */
   playLine(words: string[], read: (path: string) => Uint8Array | string): Promise<RawAnswer>;
+  /** disk has the functions of cli/disk.js; so this call cannot go to a worker either */
+  demoLine(words: string[], disk: object): Promise<RawAnswer>;
   inspect(bytes: Uint8Array, options: object): Promise<RawAnswer>;
   experiment(name: string, options: object): Promise<RawAnswer>;
   /** the demos' module has only these two */

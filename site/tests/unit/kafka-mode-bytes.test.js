@@ -7,15 +7,14 @@ import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { dist } from "../support/dist.js";
-import { makeFolder } from "../support/pack.js";
+import { nativeKlog } from "../support/native.js";
 import { ciTest } from "../support/tier.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const script = join(root, "engine/internal/play/kafka/testdata/language-everything.klog");
 
 ciTest("a script in Kafka mode has the native transcript, steps and story", async (t) => {
-  const binary = join(makeFolder(), "klog");
-  execFileSync("go", ["build", "-o", binary, "./scripts/klog"], { cwd: root });
+  const binary = nativeKlog();
   const { loadKlog } = await import(pathToFileURL(join(dist, "klog.mjs")).href);
   const klog = await loadKlog({ worker: false });
   t.after(() => klog.stop());

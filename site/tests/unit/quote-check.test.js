@@ -304,16 +304,24 @@ ciTest("a linked folder with a tag is a warning, unless its files are checked an
   assert.equal(kaenLog(folder, "check", ".", "tagged", "--strict").status, 0);
 });
 
-ciTest("the package's command prints the demos, and writes no files", () => {
+ciTest("the package's command prints the demos, and writes no files without --dir", () => {
   const folder = folderOf({});
   for (const [name, ...words] of [["03-produce.txt", "produce-demo", "--truncate-tail"],
     ["07-idem.txt", "dedup-demo", "--resend"], ["recovery.txt", "recovery-demo"]]) {
     const { status, stdout } = kaenLog(folder, ...words);
     assert.deepEqual([status, stdout], [0, String(golden(name))]);
   }
-  const refused = kaenLog(folder, "produce-demo", "--dir=data", "--format", "json");
-  assert.deepEqual([refused.status, refused.stdout], [2, ""]);
-  assert.match(refused.stderr, /--dir is not available, because this command writes no files/);
   assert.equal(kaenLog(folder, "idem-demo", "--seq", "9..7").status, 2);
   assert.deepEqual(readdirSync(folder), []);
+});
+
+ciTest("check runs a quote in memory, even if its command has --dir", () => {
+  const quote = (dir) => `${fence(linesWith(7))}\n\n${TAG.replace("--resend", `$& --dir ${dir}`)}`;
+  const folder = folderOf({ "a.md": quote("data"), "b.md": quote(".") });
+  for (const flags of [[], ["--update"]]) {
+    const { status, stdout, stderr } = kaenLog(folder, "check", ".", ...flags);
+    assert.equal(status, 0, stderr);
+    assert.match(stdout, /checked 2 quotes/);
+  }
+  assert.deepEqual(readdirSync(folder), ["a.md", "b.md"]);
 });

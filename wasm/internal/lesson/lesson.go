@@ -20,6 +20,7 @@
 //	klog.recovery(original, damaged, request) -> as check; see package recovery
 //	klog.check(exercise)           -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.playLine(words, read)     -> as run: "klog play", for the package's command
+//	klog.demoLine(words, disk)     -> as run: a demo, with --dir on that command's disk
 //	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.parseDemo(line), klog.runDemo(line) -> as in wasm/demos, for <klog-quote>
 //	klog.version                   -> string
@@ -98,6 +99,9 @@ func Serve(more map[string]Handler) {
 	}))
 	klog.Set("playLine", bridge.Func("playLine", func(args []js.Value) (any, error) {
 		return playLine(argument(args, 0), argument(args, 1), monitor)
+	}))
+	klog.Set("demoLine", bridge.Func("demoLine", func(args []js.Value) (any, error) {
+		return demoLine(argument(args, 0), argument(args, 1))
 	}))
 	klog.Set("experiment", bridge.Func("experiment", func(args []js.Value) (any, error) {
 		return experiment(argument(args, 0), argument(args, 1))

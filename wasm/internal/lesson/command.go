@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/cli"
 	"kaenlog/engine/vfs"
 	"kaenlog/wasm/bridge"
+	"kaenlog/wasm/internal/hostfs"
 )
 
 // playLine runs "klog play" on the host's files. read takes a path, and returns the file's bytes or
@@ -33,6 +34,20 @@ func playLine(line, read js.Value, monitor *hostMonitor) (any, error) {
 			data, err := bridge.BytesOf(file, func(int) error { return nil })
 			return io.NopCloser(bytes.NewReader(data)), err
 		}})
+	return printed(result), nil
+}
+
+// demoLine runs a demo's command line, with --dir on the host's disk: see package hostfs.
+func demoLine(line, disk js.Value) (any, error) {
+	words, err := bridge.Strings(line)
+	if err != nil {
+		return nil, err
+	}
+	return printed(cli.Run(words, cli.Env{Place: hostfs.Place(disk)})), nil
+}
+
+// printed returns what a command printed, and its exit status.
+func printed(result cli.Result) js.Value {
 	return bridge.Object(map[string]any{"json": "null", "bytes": bridge.Bytes(result.Stdout),
-		"exit": result.Exit, "stderr": result.Stderr}), nil
+		"exit": result.Exit, "stderr": result.Stderr})
 }
