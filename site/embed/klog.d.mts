@@ -279,7 +279,10 @@ export type ExperimentResult<Name extends ExperimentName> =
 export interface InspectOptions {
   /** Also list the records of uncompressed batches, each after its batch. Default: false. */
   records?: OptionValue;
-  /** The file name, which determines the file format and the base offset. Default: "bytes". */
+  /**
+   * The file name, which determines the file format and the base offset. Default: the name of a
+   * `RunFile`, or else "bytes".
+   */
   name?: OptionValue;
 }
 
@@ -1382,15 +1385,17 @@ export interface Klog {
   recoveryDemo(options?: RecoveryOptions, call?: CallOptions): Promise<DemoResult>;
   /**
    * Runs a `klog` command line, given as a string or as an array of arguments, without the leading
-   * "klog". A command that fails still resolves: check `exit` and `stderr`.
+   * "klog". A command that fails still resolves: check `exit` and `stderr`. Paths are in the
+   * engine's in-memory file system, which keeps its files until the engine stops.
    */
   run(line: string | readonly string[], call?: CallOptions): Promise<CommandResult>;
   /**
-   * Lists the contents of a segment file, like `klog dump`. A damaged file still resolves: check
-   * `faults`. The bytes are copied immediately, so you can reuse the buffer. The input may be at
-   * most 1 GiB, and the text and JSON reports at most 256 MiB each.
+   * Lists the contents of a segment file, like `klog dump`. Pass its bytes, or one of a run's
+   * `files`. A damaged file still resolves: check `faults`. The bytes are copied immediately, so
+   * you can reuse the buffer. The input may be at most 1 GiB, and the text and JSON reports at most
+   * 256 MiB each.
    */
-  inspect(bytes: ArrayBufferView | ArrayBufferLike, options?: InspectOptions,
+  inspect(file: ArrayBufferView | ArrayBufferLike | RunFile, options?: InspectOptions,
     call?: CallOptions): Promise<InspectResult>;
   /**
    * Runs a scenario script, given as a string or as UTF-8 bytes. A script with errors still

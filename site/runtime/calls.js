@@ -53,25 +53,43 @@ export async function callCommand(engine, line, call = {}) {
 }
 
 /**
- * Inspects a segment file.
+ * Inspects a file: its bytes, or one of a run's `files`, whose name is the default name.
  *
  * Errors: a KlogError whose `field` is "bytes" or the invalid option.
  * @param {Caller} engine
- * @param {ArrayBufferView | ArrayBufferLike} data
+ * @param {ArrayBufferView | ArrayBufferLike | RunFile} file
  * @param {object} [options]
  * @param {CallOptions} [call]
  * @returns {Promise<InspectResult>}
  */
-export async function callInspect(engine, data, options = {}, call = {}) {
+export async function callInspect(engine, file, options = {}, call = {}) {
   const values = validateOptions(options);
   const callOptions = parseCallOptions(call);
   callOptions.signal?.throwIfAborted();
+  const { name, data } = openFile(file);
+  if (name !== undefined) values.name ??= validateOptions({ name }).name;
   // Copy last: a getter in the other arguments may have modified the bytes.
   const args = [copyBytes(data), values];
   const result = await engine.call("inspect", args, callOptions);
   const { json, bytes, exit = 0, stderr = "", elapsedMs } = result;
   const shape = /** @type {DumpShape} */ (parseJSON(json));
   return { ...shape, text: decode(bytes), bytes, exit, stderr, elapsedMs };
+}
+
+/**
+ * Takes inspect's first argument apart. Bytes have no name.
+ * @param {any} file
+ * @returns {{ name?: unknown, data: unknown }}
+ */
+function openFile(file) {
+  if (viewBytes(file)) return { data: file };
+  const { name, bytes, isList } = callUserCode("cannot read the file", "bytes", () =>
+    ({ name: file?.name, bytes: file?.bytes, isList: Array.isArray(file) && file[0]?.bytes }));
+  if (isList) {
+    throw klogError("usage", "inspect takes one file, got a list: pass one of its entries, "
+      + "such as files[0]", {}, "bytes");
+  }
+  return typeof name === "string" && viewBytes(bytes) ? { name, data: bytes } : { data: file };
 }
 
 /**

@@ -65,6 +65,16 @@ ciTest("the manual's modules print what their comments say", () => {
   assert.equal(runModule(play), /; \/\/ (.*\n)/.exec(play)?.[1]);
 });
 
+ciTest("the manual's examples of a run's files print what their comments say", () => {
+  for (const piece of ["files: true", "verify orders-0"]) {
+    const source = exampleIn("site/docs/json.md", piece);
+    const comments = [...source.matchAll(/; \/\/ (.*\n)/g)].map(([, printed]) => printed);
+    assert.equal(runModule(source), comments.join(""));
+  }
+  const readme = exampleIn("site/embed/README.md", "files: true");
+  assert.match(runModule(`${readme}console.log(report.text);`), /batches 6, records 12/);
+});
+
 ciTest("each call in the manual's table of the API returns what the table says", () => {
   const table = readDoc(ELEMENTS).split("### Calls")[1].split("\n### ")[0];
   const calls = [...table.matchAll(/^\| `(\w+\(.*?\))` \|/gm)].map(([, call]) => call);

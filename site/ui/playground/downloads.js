@@ -6,8 +6,9 @@ import { CODE, Disclosure, button, statusLine, stopButton } from "../controls.js
 import { h } from "../dom.js";
 import { download } from "../export.js";
 
-/** @import { RunFile } from "../../embed/klog.mjs" */
 /** @import { Uses } from "./types.js" */
+
+/** @typedef {{ name: string, bytes: Uint8Array<ArrayBuffer> }} Download */
 
 export class Downloads {
   #parts;
@@ -17,7 +18,7 @@ export class Downloads {
     this.#parts = parts;
     this.panel = new Disclosure(parts.context.update);
     this.exporter = parts.context.addController();
-    /** @type {{ script: string, list: RunFile[] } | null} */
+    /** @type {{ script: string, list: Download[] } | null} */
     this.files = null;
   }
 
@@ -31,11 +32,11 @@ export class Downloads {
     const list = this.files?.script === script ? this.files.list : null;
     const prepare = () => exporter.run(async (call) => {
       const run = await callPlay(context.engine, script, { files: true }, call);
-      if (run.exit === 2) {
-        const [{ line, column, message }] = run.errors;
-        throw klogError("failed", `${line}:${column}: ${message}`);
+      const [error] = run.errors;
+      if (error && run.exit === 2) {
+        throw klogError("failed", `${error.line}:${error.column}: ${error.message}`);
       }
-      this.files = { script, list: run.files ?? [] };
+      this.files = { script, list: /** @type {Download[]} */ (run.files) };
       return { state: "idle", words: t("play.files-ready") };
     });
     return h("div", { class: "task" },
