@@ -3,7 +3,7 @@
 
 import { specOf } from "../runtime/demos.js";
 import { CODE, button, stopButton } from "../ui/controls.js";
-import barStyles from "../ui/css/bar.css";
+import barStyles from "../ui/css/verdict-bar.css";
 import cardStyles from "../ui/css/demo-card.css";
 import { commandParts, flagsOf } from "../ui/demo/command.js";
 import { h } from "../ui/dom.js";
@@ -126,7 +126,8 @@ export class DemoCard {
     const { t, tabs, component } = this;
     const { controller, running } = component;
     const isRunning = running !== null;
-    return h("div", { "part": "controls", "class": "bar task", "data-state": controller.state },
+    const { state } = controller;
+    return h("div", { "part": "controls", "class": "verdict-bar task", "data-state": state },
       h("div", { part: "buttons", class: "row" },
         button(t("run.run"), () => component.run(),
           { part: "run", class: component.result ? "runs" : "runs primary", disabled: isRunning }),

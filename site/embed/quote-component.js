@@ -3,7 +3,7 @@
 
 import { Controller, IDLE } from "../ui/controller.js";
 import { focusNearButton } from "../ui/controls.js";
-import barStyles from "../ui/css/bar.css";
+import barStyles from "../ui/css/verdict-bar.css";
 import quoteStyles from "../ui/css/quote-bar.css";
 import shellStyles from "../ui/css/shell.css";
 import { render } from "../ui/dom.js";

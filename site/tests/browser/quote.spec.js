@@ -74,7 +74,7 @@ test("by keyboard, the reader's own flags change no other quote @smoke", async (
   await press("Tab", "Space");
   await expect(marked).toHaveText(RESEND.split("\n"));
   await expect(marked.first()).toBeInViewport();
-  await press("Tab", "Tab", "End");
+  await press("Tab", "Tab", "Tab", "End");
   await page.keyboard.type(" --seq 3..4");
   await expect(status).toHaveText(text("en", "quote.edited"));
   await press("Enter");
@@ -216,7 +216,7 @@ test("it runs from a disk @smoke", async ({ page }) => {
   await expect(status).toHaveText(pattern("th", "quote.same"));
 });
 
-const LOOKS = [["th", 320, "dark"], ["en", 320, "light"], ["en", 344, "light"],
+const LOOKS = [["th", 320, "dark"], ["en", 320, "light"], ["en", 360, "light"],
   ["en", 900, "dark"]];
 for (const [lang, width, theme] of LOOKS) {
   test(`the bar keeps its height, and is accessible (${lang}, ${width} px, ${theme})`, async ({

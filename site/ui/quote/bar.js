@@ -37,7 +37,7 @@ export function barView(bar) {
   return [
     h("div", { "class": "ui quote", "role": "group", lang, "aria-label": t("quote.hint"),
       "vars": { "margin-above": `${bar.marginAbove}px` } },
-      h("div", { "part": "controls", "class": "bar quote-bar task", "data-state": state },
+      h("div", { "part": "controls", "class": "verdict-bar quote-bar task", "data-state": state },
         button(t("run.run"), bar.run, { part: "run", class: "tool runs", disabled: isRunning }),
         statusView(bar),
         // Only the first run has anything to wait for.
