@@ -216,7 +216,7 @@ test("it runs from a disk @smoke", async ({ page }) => {
   await expect(status).toHaveText(pattern("th", "quote.same"));
 });
 
-const LOOKS = [["th", 320, "dark"], ["en", 320, "light"], ["en", 360, "light"],
+const LOOKS = [["th", 320, "dark"], ["en", 320, "light"], ["en", 354, "light"],
   ["en", 900, "dark"]];
 for (const [lang, width, theme] of LOOKS) {
   test(`the bar keeps its height, and is accessible (${lang}, ${width} px, ${theme})`, async ({
