@@ -7,6 +7,7 @@ import { chromium } from "@playwright/test";
 import { chromium as settings } from "../../playwright.config.js";
 import { serve } from "../support/server.js";
 import { auditTimes } from "./audit.js";
+import { damageTimes } from "./files.js";
 import { firstEvidence, incidentPages, replayTimes } from "./incidents.js";
 import { lessonHeights, lessons } from "./lengths.js";
 import { lateFrames, pressTimes } from "./motion.js";
@@ -168,6 +169,12 @@ async function slider(mode, chapter) {
 }
 
 /** @returns {Promise<Row[]>} */
+async function files() {
+  const values = await withColdPage(browser, `${site.url}en/demos.html`, damageTimes);
+  return [{ what: "Files: from a flip or a drag to its sentence", unit: "ms", goal: 50, values }];
+}
+
+/** @returns {Promise<Row[]>} */
 async function incidentEvidence() {
   const [first] = await incidentPages(site.url);
   const origin = await serve({ packed: false });
@@ -207,6 +214,7 @@ const MEASUREMENTS = {
   press,
   stepSlider: () => slider("step mode", "09-partitions"),
   kafkaSlider: () => slider("Kafka mode", "13-failures"),
+  files,
   framesAfterPlay: () => framesAfter("Play"),
   framesAfterRun: () => framesAfter("Run"),
   running,

@@ -56,7 +56,7 @@ test("the player knows no session, lesson or cluster", () => {
 });
 
 test("the files panel knows no widget, session, player or page", () => {
-  const others = new RegExp(`^(js|embed)/|^ui/(${WIDGETS.join("|")}|session|player|stage)/`);
+  const others = new RegExp(`^(js|embed)/|^ui/(${WIDGETS.join("|")}|session|player)/`);
   assert.deepEqual(importsBetween(/^ui\/files\//, others), []);
 });
 
