@@ -33,8 +33,13 @@ export function batchBlocksView(t, { batches, kept }, selected, select) {
     event.preventDefault();
     select(target.pos);
   };
-  const blocks = shown.map((batch) => oneBlock(t, batch,
-    { isKept: batch.pos < kept, isSelected: batch === selected, select: () => select(batch.pos) }));
+  const total = shown.reduce((sum, { size }) => sum + size, 0);
+  const blocks = shown.map((batch) => oneBlock(t, batch, {
+    share: batch.size / total,
+    isKept: batch.pos < kept,
+    isSelected: batch === selected,
+    select: () => select(batch.pos),
+  }));
   return [
     h("div", { class: "blocks files-box", role: "toolbar", "aria-label": t("files.batches"),
       onkeydown }, blocks),
@@ -46,20 +51,22 @@ export function batchBlocksView(t, { batches, kept }, selected, select) {
 /**
  * @param {Translate} t
  * @param {RecoveryBatch} batch
- * @param {{ isKept: boolean, isSelected: boolean, select: () => void }} how
+ * @param {{ share: number, isKept: boolean, isSelected: boolean, select: () => void }} how
  */
-function oneBlock(t, { pos, size, first, last, state, movedTo }, { isKept, isSelected, select }) {
+function oneBlock(t, batch, { share, isKept, isSelected, select }) {
+  const { pos, size, first, last, state } = batch;
   const title = first === undefined || last === undefined ? "?" : range(first, last);
-  const word = t(`files.state.${state}`, { offset: movedTo });
+  const word = t(`files.state.${state}`);
   const isPlain = isKept && state === "intact";
-  const fate = state === "cut" ? "cut" : isKept ? "kept" : "dropped";
-  const label = t(`files.block.${fate}`, { offsets: title, size, state: word });
+  const isDropped = !isKept && state !== "cut";
+  const kind = isPlain ? "plain" : isDropped ? "dropped" : "changed";
+  const label = t(`files.block.${kind}`, { offsets: title, size, state: word });
   return blockView({
     title: [h("b", null, title), isSelected && revealMarker(pos)],
     detail: isPlain ? commas(size) : word,
-    isBad: fate === "dropped",
+    isBad: isDropped,
     isSelected,
     select,
   }, { "aria-label": label, title: label, tabindex: isSelected ? 0 : -1, "data-state": state,
-    vars: { size, letters: title.length } });
+    vars: { size, share, letters: title.length } });
 }

@@ -87,7 +87,7 @@ function currentByteView(t, grid) {
   return h("p", null,
     h("span", null, t("files.position", { pos: cursor }), " ",
       field && fieldNameView(t, field.name)),
-    h("span", null, isChanged && `${t("files.was")} `, value));
+    h("span", null, field && t(isChanged ? "files.was" : "files.value"), " ", value));
 }
 
 /**

@@ -3,6 +3,7 @@
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { download } from "../export.js";
+import { icon } from "../stage/shapes.js";
 import { OtherFile } from "./other-file.js";
 import { SegmentFile } from "./segment-file.js";
 
@@ -42,7 +43,8 @@ export class FilesPanel {
     return h("div", { class: "files-panel" },
       h("div", { class: "files-head" },
         this.#selectView(file),
-        button(t("files.download"), save, { class: "tool" })),
+        button([icon("download"), h("span", null, t("files.download"))], save,
+          { class: "tool", "aria-label": t("files.download"), title: baseName(file.name) })),
       h("div", { class: "files-body", key: file.name }, opened.view()));
   }
 
