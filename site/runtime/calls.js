@@ -178,14 +178,14 @@ export async function callBatch(engine, script, steps, place, call) {
 /**
  * Recovers a copy of a damaged segment.
  * @param {Caller} engine
- * @param {Uint8Array} original
- * @param {Uint8Array} damaged
+ * @param {{ original: Uint8Array, damaged: Uint8Array }} segment
  * @param {{ name: string, files: string, from: number, to: number }} request the segment's path,
  *   the run's paths with one on each line, and the positions between which to list fields
+ * @param {CallOptions} call
  * @returns {Promise<Recovery>}
  */
-export async function callRecovery(engine, original, damaged, request) {
-  return parseJSON((await engine.call("recovery", [original, damaged, request], {})).json);
+export async function callRecovery(engine, { original, damaged }, request, call) {
+  return parseJSON((await engine.call("recovery", [original, damaged, request], call)).json);
 }
 
 /**

@@ -23,8 +23,8 @@ async function sentenceFor({ flips = [], cut, original = segment.bytes, later = 
   const file = new DamagedFile(original);
   for (const pos of flips) file.flip(pos);
   if (cut !== undefined) file.cut(cut);
-  const recovery = await callRecovery(engine, original, file.bytes,
-    { name: segment.name, files: `${segment.name}\n${later}`, from: 0, to: 0 });
+  const recovery = await callRecovery(engine, { original, damaged: file.bytes },
+    { name: segment.name, files: `${segment.name}\n${later}`, from: 0, to: 0 }, {});
   const [en, th] = ["en", "th"].map((lang) =>
     describeRecovery((key, values) => text(lang, key, values), recovery));
   assert.equal(th.reasons.length, en.reasons.length);

@@ -4,6 +4,7 @@ import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { errorText } from "../error-text.js";
 
+/** @import { CallOptions } from "../../embed/klog.mjs" */
 /** @import { Translate } from "../types.js" */
 
 /**
@@ -22,7 +23,7 @@ export class NewestAnswer {
   #update;
 
   /**
-   * @param {() => Promise<Answer>} ask makes a request about the present state
+   * @param {(call: CallOptions) => Promise<Answer>} ask makes a request about the present state
    * @param {() => void} update is called after each answer or failure
    */
   constructor(ask, update) {
@@ -54,7 +55,8 @@ export class NewestAnswer {
     this.isBusy = true;
     this.#isOutdated = false;
     try {
-      this.value = await this.#ask();
+      // An element's engine needs a signal with every call.
+      this.value = await this.#ask({ signal: new AbortController().signal });
       this.error = null;
     } catch (error) {
       this.value = null;

@@ -31,8 +31,8 @@ export class OtherFile {
     this.#content = new TextDecoder().decode(start, { stream: start.length < bytes.length });
     if (BINARY.test(this.#content)) {
       this.#content = Array.from(start, digitsOf).join(" ");
-      const ask = async () => entriesOf(await callInspect(engine, bytes, { name }), name);
-      this.#dump = new NewestAnswer(ask, update);
+      this.#dump = new NewestAnswer(
+        async (call) => entriesOf(await callInspect(engine, bytes, { name }, call), name), update);
       this.#dump.refresh();
     }
   }

@@ -33,9 +33,10 @@ export class SegmentFile {
     this.#context = context;
     this.#file = new DamagedFile(bytes);
     const files = context.files.map((file) => file.name).join("\n");
-    const ask = () =>
-      callRecovery(context.engine, bytes, this.#file.bytes, { name, files, ...this.#page() });
-    this.#recovery = new NewestAnswer(ask, context.update);
+    this.#recovery = new NewestAnswer((call) => {
+      const request = { name, files, ...this.#page() };
+      return callRecovery(context.engine, { original: bytes, damaged: this.bytes }, request, call);
+    }, context.update);
     this.#recovery.refresh();
   }
 
