@@ -185,7 +185,9 @@ export async function callBatch(engine, script, steps, place, call) {
  * @returns {Promise<Recovery>}
  */
 export async function callRecovery(engine, { original, damaged }, request, call) {
-  return parseJSON((await engine.call("recovery", [original, damaged, request], call)).json);
+  // The arguments are transferred to the worker.
+  const args = [copyBytes(original), copyBytes(damaged), request];
+  return parseJSON((await engine.call("recovery", args, call)).json);
 }
 
 /**

@@ -91,6 +91,17 @@ test("a file is called intact only while it is", async () => {
   }
 });
 
+test("the engine gets copies, since a worker takes a call's buffers away", async () => {
+  const bytes = new Uint8Array(segment.bytes);
+  const transferring = { call(method, args) {
+    const transfer = [args[0].buffer, args[1].buffer];
+    return engine.call(method, structuredClone(args, { transfer }));
+  } };
+  const { kept } = await callRecovery(transferring, { original: bytes, damaged: bytes },
+    { name: segment.name, files: "", from: 0, to: 0 }, {});
+  assert.deepEqual([kept, bytes.length], [1415, 1415]);
+});
+
 test("Undo takes back one flip or one drag, and the original never changes", () => {
   const original = Buffer.from([2, 4, 6, 8]);
   const file = new DamagedFile(original);
