@@ -196,8 +196,8 @@ test("it stays left-to-right in a right-to-left page",
 
 test("keys that move the playhead do not reach the page", async ({ page, write }) => {
   await write({ tags: tag('demo="produce" section="acks" lang="en"') });
-  const { host, run, status } = elementOn(page);
-  await run.click();
+  const { host, tab, status } = elementOn(page);
+  await tab("watch").click();
   await expect(status).toHaveText(identical("en"));
   await page.evaluate(() => document.addEventListener("keydown", ({ key }) =>
     document.documentElement.setAttribute("data-heard", key)));
@@ -210,10 +210,9 @@ test("keys that move the playhead do not reach the page", async ({ page, write }
 
 test("embed.html uses the reader's language, unless its URL names one",
   async ({ page, site }) => {
-    for (const [hash, reset] of /** @type {const} */ ([["demo=dedup", text("en", "run.reset")],
-      ["demo=dedup&lang=th", text("th", "run.reset")]])) {
+    for (const [hash, lang] of [["demo=dedup", "en"], ["demo=dedup&lang=th", "th"]]) {
       await page.goto("about:blank");
       await page.goto(`${site.url}embed.html#${hash}`);
-      await expect(page.getByRole("button", { name: reset })).toBeVisible();
+      await expect(page.getByRole("tab", { name: text(lang, "tab.output") })).toBeVisible();
     }
   });

@@ -352,7 +352,7 @@ test("an author's style sheet reaches parts, properties and states",
       klog-demo::part(output) { border-top: 7px solid rgb(7, 8, 9); }
       klog-demo:state(same) { outline: 3px solid rgb(10, 11, 12); }`);
     await write({ head: `<link rel="stylesheet" href="${style}">` });
-    const { host, run, status, flags } = elementOn(page);
+    const { host, run, status, flags, tab } = elementOn(page);
     await expect(run).toHaveCSS("color", "rgb(4, 5, 6)");
     await expect(host).toHaveCSS("outline-width", "0px");
     await run.click();
@@ -361,8 +361,10 @@ test("an author's style sheet reaches parts, properties and states",
     await expect(host.locator("[part~=output]").first()).toHaveCSS("border-top-width", "7px");
     await expect(host.locator("[part~=output]").first()).toHaveCSS("color", "rgb(1, 2, 3)");
     await flags.click();
-    for (const part of ["controls", "run", "stop", "reset", "status", "alert", "flags", "fallback",
-      "output", "bytes", "picture"]) {
+    for (const part of ["controls", "buttons", "run", "stop", "reset", "status", "alert", "flags",
+      "fallback", "output", "bytes"]) {
       await expect(host.locator(`[part~=${part}]`), part).toHaveCount(1);
     }
+    await tab("watch").click();
+    await expect(host.locator("[part~=picture]")).toHaveCount(1);
   });

@@ -222,8 +222,8 @@ test.describe("without scripts", () => {
   test("the header's menus reach the lessons and a few more pages, and fit the window",
     async ({ page, site, browserName }) => {
       test.skip(browserName === "firefox", "its driver cannot click without scripts");
-      const more = ["index", "workshop", "on-call", "playground", "questions", "check", "glossary",
-        "../docs/index", "downloads"];
+      const more = ["index", "demos", "workshop", "on-call", "playground", "questions", "check",
+        "glossary", "../docs/index", "downloads"];
       const all = pages.filter(({ lang, html }) => lang === "th" && html.includes('"going-deeper"'))
         .map(({ path }) => path).concat(more.map((name) => `${name}.html`));
       const header = page.getByRole("banner");

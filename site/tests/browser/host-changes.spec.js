@@ -129,10 +129,10 @@ test("a preview of other flags is labelled, and a section that is left out says 
     const label = pattern("en", "demo.preview-of-others", { flags: "--seq=7..9" });
     await expect(other.host.getByText(label)).toBeVisible();
     await expect(golden.host.locator("[part=output]")).toBeVisible();
-    await expect(page.locator(".preview-label")).toHaveCount(1);
+    await expect(page.getByText(pattern("en", "demo.preview-of-others"))).toHaveCount(1);
     await other.run.click();
     await expect(other.host.locator("[part=output]")).toContainText("3..4");
-    await expect(page.locator(".preview-label")).toHaveCount(0);
+    await expect(page.getByText(pattern("en", "demo.preview-of-others"))).toHaveCount(0);
     await off.run.click();
-    await expect(off.status).toHaveText(text("en", "demo.no-section"));
+    await expect(off.status).toContainText(text("en", "demo.detail.left-out"));
   });

@@ -56,12 +56,12 @@ test("golden output ends at the playhead, keeps its bytes, and is whole on reque
     await expect(player.locator("[part=status]")).toHaveText(pattern("en", "play.same"));
     await expect(last).toBeHidden();
     const title = player.locator(".transcript .head b");
-    await expect(title).toHaveText("Golden output");
+    await expect(title).toHaveText("This story’s golden output");
     await page.emulateMedia({ media: "print" });
     await expect(last).toBeVisible();
     await page.emulateMedia({ media: "screen" });
     await button(/^All \d+ lines/).click();
-    await expect(title).toHaveText("Golden output");
+    await expect(title).toHaveText("This story’s golden output");
     await expect(last).toBeVisible();
   });
 
