@@ -79,10 +79,11 @@ func (d *dedup) sendWith(faults sim.Faults, pid int64, first, last int32) answer
 	if d.batches[by].ID == 0 {
 		d.batches[by] = d.client.Adopt(d.batch(by, int(last-first)+1, stateAcknowledged))
 	}
-	d.story.numberRecords(int64(first))
+	as := bySequences
 	if pid != d.o.PID { // a new process repeats the lost batch
-		d.story.numberRecords(int64(d.o.SeqFirst))
+		as = asSameRecords
 	}
+	d.story.nameBatches(as, 0)
 	a := d.env.send(d.client, d.node, partition.AcksLeader, d.batches[by], faults)
 	a.claim(a.judged.Verdict != "", "a batch with a producer id gets a sequence check")
 	return a
@@ -194,6 +195,8 @@ func (d *dedup) gap() *Section {
 	const skipped = 3
 	seq := d.o.SeqLast + 1 + skipped
 	a := d.send(d.o.PID, seq, seq)
+	// When this sequence number has its turn, it belongs to a new batch and not to a retry.
+	delete(d.batches, batch.Producer{ID: d.o.PID, BaseSequence: seq})
 	outOfOrderClaim(a)
 	a.claim(a.judged.Got-a.judged.Expected == skipped, "three sequences are missing")
 	s := newSection("gap", "ช่องโหว่ · ข้ามไปสามลำดับ")

@@ -1,7 +1,6 @@
 package demo
 
 import (
-	"encoding/binary"
 	"fmt"
 	"strings"
 
@@ -38,11 +37,10 @@ func produceDemo(e *env) []*Section {
 	c := e.start("", 0)
 	client := newClient(c)
 	e.story.skip() // the producer's start belongs to no section
-	e.story.numberRecords(1)
 	sections := []*Section{e.end(frameSection(e)), e.end(headerSection(e)), e.end(lengthSection(c)),
 		e.end(offsetsSection(e, client, c.Leader())), e.end(acksSection(e, client, c.Leader()))}
 	if e.o.TruncateTail {
-		sections = append(sections, e.end(tornSection(e, c)))
+		sections = append(sections, e.end(tornSection(e, c, client)))
 	}
 	return sections
 }
@@ -157,8 +155,7 @@ func lengthSection(c *step.Cluster) *Section {
 // leftConnection sends a length and some bytes behind it, and gives the kind of error with
 // which the broker left the connection.
 func leftConnection(c *step.Cluster, size int32, actual int) string {
-	data := append(binary.BigEndian.AppendUint32(nil, uint32(size)), make([]byte, actual)...)
-	kind := wire.KindName(c.SendBytes(data))
+	kind := wire.KindName(c.SendBadFrame(size, actual))
 	claim(kind != "", "a frame with a wrong length is refused")
 	return kind
 }
@@ -176,6 +173,7 @@ func offsetsSection(e *env, c *step.Producer, node *sim.Replica) *Section {
 	for b := range e.o.Batches {
 		n := b + 2
 		records := e.batch(batch.NoProducer, n, stateAcknowledged)
+		e.story.nameBatches(byRow, b)
 		a := e.send(c, node, e.o.Acks, c.Adopt(records), sim.Faults{})
 		if b == 0 {
 			e.keep(records, a, node.Log())
@@ -215,6 +213,7 @@ func acksSection(e *env, c *step.Producer, node *sim.Replica) *Section {
 	gateSays := ""
 	for _, acks := range []int16{partition.AcksNone, partition.AcksLeader, partition.AcksAll, 2} {
 		b := c.Adopt(e.batch(batch.NoProducer, 1, stateAcknowledged))
+		e.story.nameBatches(byAcks, int(acks))
 		a := e.send(c, node, acks, b, sim.Faults{})
 		acksClaims(acks, a)
 		moved := decimal(a.before) + " → " + decimal(a.after)

@@ -25,8 +25,8 @@ type narrator interface {
 	// newCluster returns a cluster, and a function that makes the story follow it from then on.
 	newCluster(cfg sim.Config) (_ *step.Cluster, follow func())
 
-	// numberRecords sets the number by which the story calls the next record.
-	numberRecords(first int64)
+	// nameBatches sets what the story calls the next batches. It uses the words of the output.
+	nameBatches(as naming, number int)
 
 	// skip leaves out the events so far, and keeps only the state that they have led to.
 	skip()
@@ -36,6 +36,17 @@ type narrator interface {
 
 	json() []byte
 }
+
+// naming is the way in which a section's output refers to a batch.
+type naming int
+
+const (
+	bySequences   naming = iota // "seq 7..9"
+	byRow                       // "batch 2"
+	byAcks                      // "acks=-1"
+	asNext                      // the batch after the recovery
+	asSameRecords               // the batch that a new producer id repeats
+)
 
 func narratorFor(o Options) narrator {
 	if !o.Story {
@@ -50,10 +61,10 @@ type noNarrator struct{}
 func (noNarrator) newCluster(cfg sim.Config) (*step.Cluster, func()) {
 	return step.New(cfg), func() {}
 }
-func (noNarrator) numberRecords(int64) {}
-func (noNarrator) skip()               {}
-func (noNarrator) endSection()         {}
-func (noNarrator) json() []byte        { return nil }
+func (noNarrator) nameBatches(naming, int) {}
+func (noNarrator) skip()                   {}
+func (noNarrator) endSection()             {}
+func (noNarrator) json() []byte            { return nil }
 
 // storyNarrator follows one of a demo's clusters at a time.
 type storyNarrator struct {
@@ -93,7 +104,24 @@ func (n *storyNarrator) catchUp() {
 	}
 }
 
-func (n *storyNarrator) numberRecords(first int64) { n.story.NumberRecords(first) }
+func (n *storyNarrator) nameBatches(as naming, number int) {
+	inBoth := func(text string) narration.Message { return narration.Message{text, text} }
+	var name story.BatchName
+	switch as {
+	case byRow:
+		name.InSentence = inBoth("batch " + decimal(int64(number)))
+		name.InPicture = name.InSentence
+	case byAcks:
+		name.InSentence = narration.Message{"the batch", "batch นี้"}
+		name.InPicture = inBoth("acks=" + decimal(int64(number)))
+	case asNext:
+		name.InSentence = narration.Message{"the next batch", "batch ถัดไป"}
+		name.InPicture = narration.Message{"next", "ตัวถัดไป"}
+	case asSameRecords:
+		name.InSentence = narration.Message{"the same records", "record ชุดเดิม"}
+	}
+	n.story.NameBatches(name)
+}
 
 func (n *storyNarrator) skip() {
 	n.catchUp()
@@ -102,7 +130,7 @@ func (n *storyNarrator) skip() {
 
 func (n *storyNarrator) endSection() {
 	n.catchUp()
-	n.story.EndStep()
+	n.story.EndSection()
 }
 
 func (n *storyNarrator) json() []byte { return jsonenc.Append(nil, n.story.JSON()) }

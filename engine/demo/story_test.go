@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"path"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 
@@ -95,23 +94,5 @@ func TestEachSectionHasItsOwnEvents(t *testing.T) {
 	}
 	if !strings.HasSuffix(got["window"], "produce/dropped[r8 r9 r10] ") {
 		t.Errorf("the last ack of the section window is not dropped: %s", got["window"])
-	}
-}
-
-func TestADemoNumbersItsOrders(t *testing.T) {
-	for name, want := range map[string]string{
-		"produce": "#1..2 #3..5 #6..9 #10 ",
-		"dedup":   "#14 retry #7..9 retry #14 #7..9 retry #6 ", // a new process repeats the lost batch
-	} {
-		run, _ := runInMemory(t, name, "story=true lang=en")
-		got := ""
-		for _, e := range slices.Concat(storytest.Parse(t, run.Story).Steps...) {
-			if e.Kind == "produce" && e.Request == 0 {
-				got += e.Label + " "
-			}
-		}
-		if !strings.Contains(got, want) {
-			t.Errorf("%s sends %s, want %s among them", name, got, want)
-		}
 	}
 }

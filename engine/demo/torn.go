@@ -38,7 +38,7 @@ func TornLog() (log, next []byte, err error) {
 }
 
 // tornSection stops the broker, tears its log, starts it again and cuts the tail.
-func tornSection(e *env, c *step.Cluster) *Section {
+func tornSection(e *env, c *step.Cluster, client *step.Producer) *Section {
 	node := c.Leader()
 	file, before := node.Log().ActiveFile()
 	end := node.Log().LogEnd()
@@ -55,13 +55,13 @@ func tornSection(e *env, c *step.Cluster) *Section {
 	s.say("reopened", "เปิดใหม่ · log end offset ที่อ่านได้ {logEnd}", p.LogEnd())
 	s.say("still-long", "แต่ file ยังยาว {bytes} byte · O_APPEND เขียนที่ท้าย file จริง", still)
 	s.say("why-cut", "ไม่ใช่ที่ท้ายส่วนที่ครบ · ถ้าไม่ตัดทิ้ง batch ถัดไปจะไปนั่งหลังขยะ")
-	s.cut(e, c, file)
+	s.cut(e, node, client, file)
 	return s
 }
 
 // cut truncates the tail, tells what was found, and produces one batch more.
-func (s *Section) cut(e *env, c *step.Cluster, file string) {
-	p := c.Leader().Log()
+func (s *Section) cut(e *env, node *sim.Replica, client *step.Producer, file string) {
+	p := node.Log()
 	r, err := p.TruncateTail()
 	must(err)
 	after, end := e.fileSize(file), p.LogEnd()
@@ -76,8 +76,9 @@ func (s *Section) cut(e *env, c *step.Cluster, file string) {
 	s.say("kept", "เหลือไว้ {keptBytes} byte · ตัดทิ้ง {droppedBytes} byte", r.Kept, r.Dropped)
 	s.say("size-after", "ความยาว file หลังตัด {bytes}", after)
 
-	sender := newClient(c)
-	a := e.send(sender, c.Leader(), partition.AcksLeader, sender.Adopt(e.next()), sim.Faults{})
+	client.NextCorrelationID = firstCorrelationID // it has a new connection
+	e.story.nameBatches(asNext, 0)
+	a := e.send(client, node, partition.AcksLeader, client.Adopt(e.next()), sim.Faults{})
 	a.claim(a.code == kerr.None && a.base == end, "the next batch begins where the log ends")
 	s.say("appendable", "เขียนต่อได้ที่ offset {offset} · ไม่มีรูโหว่คั่นกลาง", a.base)
 	s.say("kafka-rule", "Kafka ใช้กฎเดียวกัน: ขนาดบวกตำแหน่งต้องไม่เกินความยาว file และ CRC ต้องตรง")

@@ -89,6 +89,7 @@ type Produce struct {
 	CorrelationID int32
 	Acks          int16
 	FrameSize     int
+	ClaimedSize   int32           // if the frame is not a request: what its length prefix says
 	Batches       []ProducedBatch // none if the frame is not a request
 
 	State     State

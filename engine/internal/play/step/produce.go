@@ -1,6 +1,7 @@
 package step
 
 import (
+	"encoding/binary"
 	"errors"
 	"maps"
 	"slices"
@@ -164,16 +165,20 @@ func (p *produce) respond(frame []byte) {
 	}
 }
 
-// SendBytes writes raw bytes to a new connection to the Leader, and closes it.
+// SendBadFrame writes a length prefix and a different number of zero bytes to a new connection to
+// the Leader, and closes it.
 //
 // Errors: sim.ErrDown; why the broker could not read a request from the bytes.
-func (c *Cluster) SendBytes(data []byte) error {
+func (c *Cluster) SendBadFrame(size int32, actual int) error {
 	n := c.Leader().Node
 	if !n.Up() {
 		return sim.ErrDown
 	}
+	data := append(binary.BigEndian.AppendUint32(nil, uint32(size)), make([]byte, actual)...)
 	p := c.newProduce(&sim.Request{Node: n, Frame: data, FrameSize: len(data)})
 	from := event.Actor{Role: event.ProducerRole}
-	p.Sent = c.Request(from, n.Actor(), nil, event.Delivered, p.Body())
+	body := p.Body()
+	body.ClaimedSize = size
+	p.Sent = c.Request(from, n.Actor(), nil, event.Delivered, body)
 	return n.NewStream().Receive(p.Request)
 }

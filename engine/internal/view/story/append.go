@@ -127,7 +127,8 @@ func (n *appendNarrator) sayNewBatch(e *entry, l *log, b *model.Stored, names, a
 		e.text = n.words.say(
 			"{0} appends {1} at {2}, and remembers the producer's number: {3}.",
 			"{0} เขียน {1} ต่อท้ายที่ {2} และจำเลข {3} ของ producer ไว้",
-			l.broker.title, names, at, sequences(sender.BaseSequence, b.Batch.LastSequence()))
+			l.broker.title, n.words.namesBesideSequences(e.records), at,
+			sequences(sender.BaseSequence, b.Batch.LastSequence()))
 	case n.model.IsReplicated() || n.model.HasTransactions || len(n.groups.all) > 0:
 		e.text = n.words.sayShared(e, report.Appends, n.words.offsets(b.Base, b.Last))
 	default:
@@ -199,7 +200,7 @@ func (n *appendNarrator) judged(l *log, j trace.Judged) {
 		e.text = n.words.say(
 			"{0} recognises the retry of {1} by its number, {2}, and writes nothing{3}.",
 			"{0} จำ {1} ได้จากเลข {2} จึงไม่เขียนซ้ำ{3}",
-			l.broker.title, n.words.names(e.records), seq, n.words.in(l.partition))
+			l.broker.title, n.words.namesBesideSequences(e.records), seq, n.words.in(l.partition))
 		stored := l.recordsIn(j.BaseOffset, j.LastOf+1)
 		if len(stored) == len(e.records) && n.words.names(stored) != n.words.names(e.records) {
 			e.weight = harm
@@ -245,7 +246,8 @@ func (n *appendNarrator) refuse(l *log, why string) {
 	e.text = n.words.say(
 		"{0} refuses {1}{2}: {3}.",
 		"{0} ปฏิเสธ {1}{2} เพราะ{3}",
-		l.broker.title, n.words.names(e.records), n.words.in(l.partition), n.words.Clause(why))
+		l.broker.title, n.words.namesBesideSequences(e.records), n.words.in(l.partition),
+		n.words.Clause(why))
 }
 
 func (n *appendNarrator) synced(l *log, upTo int64, before logSnapshot) {
@@ -295,11 +297,11 @@ func (n *appendNarrator) sayPublished(e *entry, l *log, from, to int64) {
 			l.broker.title, in, to)
 	case l.isAppending() && l.broker.handling.wantsNoAck:
 		e.weight = outcome
+		name, verb := n.words.subject(e.records)
 		e.text = n.words.say(
 			"{3} {4} stored{1}, but with acks=0 {0} sends no ack, so {2} cannot know.",
 			"{3} ลง log แล้ว{1} แต่ {2} ไม่รู้ผล เพราะเมื่อใช้ acks=0 จะไม่มี ack จาก {0}",
-			l.broker.title, in, e.cause.from.title, n.words.names(e.records),
-			plural(len(e.records), "is", "are"))
+			l.broker.title, in, e.cause.from.title, name, verb)
 	case len(l.fetches) == 1 && l.fetches[0].bytes < l.fetches[0].minBytes:
 		e.weight = outcome
 		e.text = n.words.say(

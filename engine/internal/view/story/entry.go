@@ -51,6 +51,7 @@ type entry struct {
 type requestDetails struct {
 	refusal    string  // why the broker has refused it
 	landing    string  // the sentence for its append, which explains the choice of partition
+	manner     string  // how it is sent: whether again, and with which acks or new producer id
 	subject    string  // what a transaction's request asks to do
 	parked     *parked // nil unless it has had to wait for its response
 	held       row     // its row while it is held up in the network

@@ -103,12 +103,7 @@ func (n *producerNarrator) produce(e *entry, m event.Message, r event.Produce) {
 		return
 	}
 	if len(r.Batches) == 0 {
-		e.label = n.words.say("bad frame", "frame เสีย")
-		e.weight = fault
-		e.text = n.words.say(
-			"{0} sends {2:byte} that are not a whole request, so {1} closes the connection.",
-			"{0} ส่งมา {2} byte ซึ่งไม่ครบหนึ่ง request ทำให้ {1} ปิด connection",
-			e.from.title, e.to.title, r.FrameSize)
+		n.badFrame(e, r)
 		return
 	}
 	knownID := e.from.producerID
@@ -129,6 +124,7 @@ func (n *producerNarrator) produce(e *entry, m event.Message, r event.Produce) {
 	if how == "" {
 		how = n.howSent(e, r, isResent, knownID)
 	}
+	e.manner = again + how
 	names := n.namesWithSequences(e, r)
 	e.text = n.words.say(
 		"{0} sends {2} to {1}{3}{4}.",
@@ -176,6 +172,9 @@ func (n *producerNarrator) addBatches(e *entry, r event.Produce) (isResent bool)
 // namesWithSequences names the records of a request, with the sequences of one idempotent batch.
 func (n *producerNarrator) namesWithSequences(e *entry, r event.Produce) string {
 	names := n.words.names(e.records)
+	if isCalledBySequences(e.records) {
+		return names
+	}
 	first := n.model.Batch(r.Batches[0].ID)
 	if len(r.Batches) == 1 && len(e.records) > 0 && first.Producer.ID >= 0 && !first.Transactional {
 		names += " (" + sequences(first.Producer.BaseSequence, first.LastSequence()) + ")"
@@ -229,7 +228,11 @@ func (n *producerNarrator) howSent(
 	case isResent && !e.records[0].acknowledged:
 		how = n.words.say(", because it has had no ack", " เพราะยังไม่ได้ ack")
 	default:
-		how = n.words.say(", with acks={0}", " ด้วย acks={0}", narration.Acks(r.Acks))
+		acks := narration.Acks(r.Acks)
+		if demoBatchOf(e.records) != nil { // a demo prints -1, and not "all"
+			acks = itoa(int64(r.Acks))
+		}
+		how = n.words.say(", with acks={0}", " ด้วย acks={0}", acks)
 	}
 	return how
 }

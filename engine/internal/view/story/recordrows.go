@@ -17,9 +17,9 @@ import (
 type record struct {
 	*model.Record
 	id        string
-	name      string // for sentences
-	short     string // for labels
-	number    int64  // 0 unless the driver has called NumberRecords
+	name      string     // for sentences
+	short     string     // for labels
+	demo      *demoBatch // nil unless the driver has called NameBatches
 	partition *partition
 	copies    []*recordCopy // every copy that it has ever had
 	stale     replica.Set   // the replicas that have it in their stale list
@@ -39,6 +39,11 @@ type record struct {
 
 func (r *record) row() row { return row{"records", r.id} }
 
+// sequence returns the sequence number of a record whose batch has a producer id.
+func (r *record) sequence() int32 {
+	return batch.IncrementSequence(r.Batch.Producer.BaseSequence, r.Index)
+}
+
 // touch notes that a record may have become readable or unreadable, whichever broker leads. An
 // election then looks only at the new leader's list, and not at its whole log.
 func (r *record) touch() {
@@ -53,14 +58,7 @@ func (r *record) touch() {
 // recordNamer chooses what sentences and labels call each record.
 type recordNamer struct {
 	words wording
-
-	isNumbered bool
-	nextNumber int64
-}
-
-func (n *recordNamer) numberFrom(first int64) {
-	n.isNumbered = true
-	n.nextNumber = first
+	given *BatchName // by a demo; may be nil
 }
 
 // name names a record after its value, or after its key if the value is long. A value that is a
@@ -69,11 +67,8 @@ func (n *recordNamer) name(r *record) {
 	key := r.Key
 	value := r.Value
 	switch {
-	case n.isNumbered:
-		r.number = n.nextNumber
-		n.nextNumber++
-		r.short = "#" + itoa(r.number)
-		r.name = "order " + r.short
+	case n.given != nil:
+		n.nameAsGiven(r)
 		return
 	case value == nil && key != nil:
 		r.name = n.words.say("the tombstone for {0}", "tombstone ของ {0}", shorten(key))
@@ -161,7 +156,7 @@ func (rr *recordRows) addBatch(e *entry, b *model.Batch, by *actor) {
 			rr.namer.name(r)
 		}
 		if b.Marker == "" && b.Producer.ID != batch.NoProducerID {
-			sequence = int64(batch.IncrementSequence(b.Producer.BaseSequence, r.Index))
+			sequence = int64(r.sequence())
 		}
 		fields := rr.newFields(r, by, p.id, b.TimesMs[i], sequence)
 		if b.Marker != "" {

@@ -128,14 +128,6 @@ func (s *Story) CountFetch(e event.Event) {
 	}
 }
 
-// NumberRecords names the next new records #first, #first+1 and so on. It is for a driver whose
-// records have no distinct keys or values.
-func (s *Story) NumberRecords(first int64) {
-	if s != nil {
-		s.namer.numberFrom(first)
-	}
-}
-
 // Skip leaves out the entries since Begin, and keeps only the state that they have led to. No step
 // may have ended since Begin.
 func (s *Story) Skip() {
@@ -153,7 +145,7 @@ func (s *Story) Skip() {
 	}
 }
 
-// EndStep ends a step of a script, or a section of a demo. A step may come before Begin.
+// EndStep ends a step of a script. A step may come before Begin.
 func (s *Story) EndStep() { s.EndPart(Part{}) }
 
 // Part is a piece of a step in Kafka mode. The zero value is a whole step.

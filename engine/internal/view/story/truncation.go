@@ -60,6 +60,15 @@ func (n *truncationNarrator) fileCut(l *log, before logSnapshot) {
 		"Recovery at {0}{1} cuts the log at the first damaged batch{2}.",
 		"recovery ของ {0}{1} ตัด log ทิ้งตั้งแต่ batch แรกที่เสีย{2}",
 		l.broker.title, n.words.in(l.partition), n.reviewCost(e, l))
+	// The remains of an interrupted write belong to no record, so only their size can be named.
+	kept := l.Active().Size
+	if cut := before.active.Size - kept; !before.hasTail && len(e.records) == 0 && cut > 0 {
+		e.label = n.words.say("{0:byte} cut", "ตัด {0} byte", cut)
+		e.text = n.words.say(
+			"Recovery at {0}{1} cuts off {2:damaged byte}, and keeps the first {3}.",
+			"recovery ของ {0}{1} ตัดส่วนที่เสีย {2} byte ทิ้ง และเหลือไว้ {3} byte",
+			l.broker.title, n.words.in(l.partition), cut, kept)
+	}
 }
 
 // truncated describes a follower that has cut its log.

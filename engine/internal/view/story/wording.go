@@ -44,24 +44,10 @@ func shorten(data []byte) string {
 	return b.String()
 }
 
-// numberRange returns "#7..9" for several records with consecutive numbers, and otherwise "".
-func numberRange(all []*record) string {
-	if len(all) < 2 {
-		return ""
-	}
-	first := all[0]
-	last := all[len(all)-1]
-	if last.number-first.number != int64(len(all)-1) {
-		return ""
-	}
-	return first.short + ".." + itoa(last.number)
-}
-
 // names lists up to four records in a sentence, or counts them if they have one name.
 func (w wording) names(all []*record) string {
-	numbers := numberRange(all)
-	if numbers != "" {
-		return w.say("orders {0}", "order {0}", numbers)
+	if b := demoBatchOf(all); b != nil {
+		return b.name
 	}
 	differs := func(r *record) bool { return r.name != all[0].name }
 	if len(all) > 1 && !slices.ContainsFunc(all, differs) {
@@ -135,9 +121,10 @@ func plural(count int, one, many string) string {
 // too long.
 func (w wording) brief(en, th string, all []*record) string {
 	room := maxLabel - width(w.say(en, th, ""))
-	text := numberRange(all)
-	switch {
-	case text != "":
+	var text string
+	switch b := demoBatchOf(all); {
+	case b != nil:
+		text = b.label
 	case len(all) == 0:
 		text = w.say("empty batch", "batch เปล่า")
 	case len(all) == 1:
