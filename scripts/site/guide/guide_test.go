@@ -127,6 +127,22 @@ func TestAStepRestsOnTheEnginesKeyEventOrItsOwn(t *testing.T) {
 	}
 }
 
+func TestAStepDoesNotRestOnAnEventThatLeavesNoTrace(t *testing.T) {
+	for commands, want := range map[string]string{
+		`"send tea", "crash"`:                                "crash",
+		`"send tea", "crash", "restart"`:                     "start",
+		`"config fsync=off", "send tea", "crash", "restart"`: "crash", // tea is lost
+	} {
+		g, err := load(`"script": [], "steps": [{"run": [` + commands + `]}]`)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if events, key := g.Events(0, false); events[key].Kind != want {
+			t.Errorf("%s rests on %+v, want %s", commands, events[key], want)
+		}
+	}
+}
+
 func TestAStepMayOpenAPartitionAndRestOnTheHeadline(t *testing.T) {
 	g, err := load(`"script": ["config mode=kafka replicas=3", "load 1/s"],
 		"steps": [{"run": ["kill A", "wait 12s"], "key": "headline", "open": "orders-0"}]`)

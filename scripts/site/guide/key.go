@@ -11,10 +11,11 @@ import (
 
 // Event is the part of a story's event that a guide needs.
 type Event struct {
-	Kind, Text string
-	Weight     int
-	Key        bool
-	Changes    []change
+	Kind, Text, From string
+	Records          []string
+	Weight           int
+	Key              bool
+	Changes          []change
 }
 
 type change struct {
@@ -58,13 +59,30 @@ func (r result) events(from, to int, key string) []Event {
 	return append(events, Event{Kind: "headline", Text: *lead + " " + *rest})
 }
 
+// reversedBy lists, by the kind of an event, those that reverse it at its actor.
+var reversedBy = map[string][]string{"crash": {"start"}, "kill": {"start"}, "stop": {"start"},
+	"start": {"stop", "crash", "kill"}, "isolate": {"heal"}, "freeze": {"thaw"}}
+
+// isLastingKey reports whether an event is the key event of its command, and the picture still has
+// a trace of it after the later events.
+func isLastingKey(e Event, later []Event) bool {
+	isKey := func(other Event) bool { return other.Key }
+	reverses := func(other Event) bool {
+		return other.From == e.From && slices.Contains(reversedBy[e.Kind], other.Kind)
+	}
+	if !e.Key || len(e.Records) > 0 || !slices.ContainsFunc(later, isKey) {
+		return e.Key
+	}
+	return !slices.ContainsFunc(later, reverses)
+}
+
 // keyEvent returns the index of the event that a Step's Key names, or -1. The player makes the
 // same choice, in site/ui/player/key-event.js.
 func keyEvent(events []Event, name string) int {
 	kind, number, _ := strings.Cut(name, " ")
 	key, count := -1, 0
 	for i, e := range events {
-		if name == "" && e.Key && (key < 0 || e.Weight >= events[key].Weight) {
+		if name == "" && isLastingKey(e, events[i+1:]) && (key < 0 || e.Weight >= events[key].Weight) {
 			key = i
 		} else if e.Kind == kind {
 			if count++; number == "" || number == strconv.Itoa(count) {

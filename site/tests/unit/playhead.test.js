@@ -58,6 +58,34 @@ test("a press plays to its end, and rests on its key event", async () => {
   assert.equal(playhead.told.event, key);
 });
 
+test("a sentence goes when its subject changes again, or the next send begins", async () => {
+  const playhead = new Playhead(await record("send tea --drop ack", "resend", "crash", "restart",
+    "send rice", "crash", "restart", sends(6), "send soup --drop ack"));
+  const leftBehind = ["crash start", "crash produce", "start produce", "start crash"];
+  for (const pace of Object.values(PACES)) {
+    const pairs = watch(playhead, 0, Infinity, pace, () => playhead.told
+      && playhead.told.event.step !== playhead.beat.event.step
+      && `${playhead.told.event.kind} ${playhead.beat.event.kind}`);
+    assert.deepEqual([...pairs.keys()].filter((pair) => leftBehind.includes(pair)), []);
+  }
+  const told = watch(playhead, 0, Infinity, PACES.run, () => playhead.told?.event.kind);
+  assert.ok(told.has("append"));
+});
+
+test("an event that a later command reverses without a trace is not the key event", async () => {
+  const stories = [
+    [["send tea", "crash"], "crash"],
+    [["send tea", "crash", "restart"], "start"],
+    [["config fsync=off", "send tea", "crash", "restart"], "crash"], // tea is lost
+    [["config replicas=2", "isolate B", "heal B"], "heal"],
+  ];
+  for (const [lines, kind] of stories) {
+    assert.equal(keyEventOf((await record(lines)).events).kind, kind, lines.join("; "));
+  }
+  const { events } = await record("send tea", "crash", "restart");
+  assert.equal(keyEventOf(events, "crash").kind, "crash");
+});
+
 test("an author names a key event by its kind and number", async () => {
   const { events } = await record(RETRY);
   assert.deepEqual(["fsync", "fsync 1", "fsync 3", "fsync 0", "fsync x", "crash"]

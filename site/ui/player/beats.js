@@ -13,7 +13,7 @@
 const MIN_RUN = 10;
 
 /** @param {Event} event */
-const isSend = (event) => event.kind === "produce" && event.request === null;
+export const isSend = (event) => event.kind === "produce" && event.request === null;
 
 /**
  * @param {Event | undefined} a
@@ -53,14 +53,22 @@ function runAt(events, start, cuts) {
 }
 
 /**
+ * Returns where the send of each section's result begins. It is played in full.
+ * @param {Event[]} events of a demo
+ */
+const lastSendsOf = (events) => events.filter(({ key }) => key)
+  .map(({ index }) => events.findLastIndex((event) => event.index <= index && isSend(event)));
+
+/**
  * @param {Recording} recording
  * @param {number[]} cuts counts of events at which a beat must end; each is the start of a step
  * @returns {Beat[]}
  */
-export function beatsOf({ events }, cuts) {
+export function beatsOf({ events, isDemo }, cuts) {
+  const stops = isDemo ? [...cuts, ...lastSendsOf(events)] : cuts;
   const beats = [];
   for (let i = 0, event; (event = events[i]);) {
-    const run = isSend(event) ? runAt(events, i, cuts) : null;
+    const run = isSend(event) ? runAt(events, i, stops) : null;
     const beat = run && run.sends.length >= MIN_RUN ? { event, ...run }
       : { event, end: i + 1, sends: null };
     beats.push(beat);

@@ -6,6 +6,25 @@
 const DETAIL = 1;
 /** In place of an event's name: rest at the end, on the cluster view's headline. */
 export const HEADLINE = "headline";
+/** @type {Record<string, string[]>} by the kind of an event: those that reverse it at its actor */
+const REVERSED_BY = { crash: ["start"], kill: ["start"], stop: ["start"],
+  start: ["stop", "crash", "kill"], isolate: ["heal"], freeze: ["thaw"] };
+
+/**
+ * Returns the commands' key events, without those of which the last picture has no trace: a power
+ * cut that has cost no record is over once the broker has started again.
+ * @template {StoryEvent} Event
+ * @param {Event[]} events
+ */
+function lastingKeysOf(events) {
+  const keys = events.filter(({ key }) => key);
+  return keys.filter(({ id, kind, from, records }, i) => {
+    const reversals = REVERSED_BY[kind];
+    if (!reversals || records.length > 0 || i === keys.length - 1) return true;
+    return !events.some((later) =>
+      later.id > id && later.from === from && reversals.includes(later.kind));
+  });
+}
 
 /**
  * scripts/site/guide makes the same choice, to check and list the course's steps.
@@ -17,7 +36,7 @@ export const HEADLINE = "headline";
 export function keyEventOf(events, name = "") {
   if (name === HEADLINE) return events.at(-1);
   const [kind, number] = name.split(" ");
-  if (!kind) return events.filter(({ key }) => key).sort((a, b) => a.weight - b.weight).at(-1);
+  if (!kind) return lastingKeysOf(events).sort((a, b) => a.weight - b.weight).at(-1);
   const like = events.filter((event) => event.kind === kind);
   return like[Number(number ?? like.length) - 1];
 }
@@ -40,4 +59,4 @@ export function headlineAfter({ setup, steps }, count) {
  * @param {Event[]} events
  */
 export const finaleOf = (events) =>
-  events.findLast(({ key, weight }) => key && weight > DETAIL) ?? keyEventOf(events);
+  lastingKeysOf(events).findLast(({ weight }) => weight > DETAIL) ?? keyEventOf(events);

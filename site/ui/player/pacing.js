@@ -1,6 +1,8 @@
 // How long each beat takes, and which of them get a sentence. A sentence that appears stays long
 // enough to be read, so a press has time for few.
 
+import { isSend } from "./beats.js";
+
 /** @import { Beat } from "./beats.js" */
 
 /**
@@ -21,7 +23,7 @@
 /** @satisfies {Record<string, Pace>} */
 export const PACES = {
   press: { motionMs: 4400, totalMs: 6000 },
-  run: { motionMs: 13_400, totalMs: 15_000 },
+  run: { motionMs: 8000, totalMs: 15_000 },
   story: { motionMs: 20_000, totalMs: 30_000 },
   watch: { motionMs: Infinity, totalMs: Infinity },
 };
@@ -55,27 +57,39 @@ function naturalMs(beat, isCalm) {
   return isRoutine ? 250 : 600;
 }
 
+/** @param {{ table: string, id: string }} change */
+const rowOf = ({ table, id }) => `${table} ${id}`;
+
 /**
- * Reports whether a beat sets other records in motion than those that a sentence is about.
+ * Reports whether the picture leaves a sentence behind: a beat begins another send, sets other
+ * records in motion, or is news that changes what the sentence's event has changed.
  * @param {Beat} beat
  * @param {Beat} told
  */
-function changesSubject({ event: { to, records } }, told) {
-  const subject = told.event.records;
-  if (!to || records.length === 0 || subject.length === 0) return false;
-  return !records.some((record) => subject.includes(record));
+function movesOn(beat, { event: told }) {
+  const { to, records, changes } = beat.event;
+  if (isSend(beat.event)) return true;
+  if (to && records.length > 0 && !records.some((id) => told.records.includes(id))) return true;
+  if (weightOf(beat) === 0) return false;
+  const rows = new Set(told.changes.map(rowOf));
+  return changes.some((change) => rows.has(rowOf(change)));
 }
 
 /** @param {Timing[]} timings */
 const lengthOf = (timings) => timings.reduce((sum, each) => sum + each.moveMs + each.holdMs, 0);
 
 /**
- * Times some beats. The key beat's sentence is the last, and stays.
+ * Times some beats. The picture waits until a sentence has been read, and the sentence goes when
+ * the picture moves on. The key beat's sentence is the last, and stays.
  * @param {Beat[]} beats
  * @param {Pace} pace
- * @param {{ key: Beat | undefined, isCalm: boolean, sentenceOf: (beat: Beat) => string }} options
+ * @param {object} options
+ * @param {Beat | undefined} options.key
+ * @param {boolean} options.isCalm
+ * @param {boolean} options.isDemo no sentence outlasts its section
+ * @param {(beat: Beat) => string} options.sentenceOf
  */
-export function schedule(beats, pace, { key, isCalm, sentenceOf }) {
+export function schedule(beats, pace, { key, isCalm, isDemo, sentenceOf }) {
   const { motionMs, totalMs, keyHoldMs = KEY_HOLD_MS } = pace;
   const rateWith = (/** @type {Beat[]} */ moving) => Math.max(1, moving
     .reduce((sum, beat) => beat === key ? sum : sum + naturalMs(beat, isCalm), 0) / motionMs);
@@ -83,6 +97,9 @@ export function schedule(beats, pace, { key, isCalm, sentenceOf }) {
   const rate = rateWith(skipsRoutine ? beats.filter(weightOf) : beats);
   const msOf = (/** @type {Beat} */ beat) =>
     skipsRoutine && weightOf(beat) === 0 ? 0 : naturalMs(beat, isCalm) / rate;
+  /** @type {typeof movesOn} */
+  const leavesBehind = (beat, told) =>
+    isDemo && beat.event.step !== told.event.step || movesOn(beat, told);
 
   /** @param {Set<Beat | undefined>} spoken */
   function timingsOf(spoken) {
@@ -91,7 +108,7 @@ export function schedule(beats, pace, { key, isCalm, sentenceOf }) {
     let unreadMs = 0;
     return beats.map((beat) => {
       const isKey = beat === key;
-      if (speaking && speaking.beat !== key && changesSubject(beat, speaking.beat)) {
+      if (speaking && speaking.beat !== key && leavesBehind(beat, speaking.beat)) {
         speaking.holdMs = Math.max(0, unreadMs);
         speaking = undefined;
       }

@@ -49,6 +49,12 @@ export class Recording {
     }
   }
 
+  /** Its steps are a demo's sections. A script has commands, and a workshop's run has no log. */
+  get isDemo() {
+    const { steps, story } = this;
+    return steps.length === 0 && !("commands" in story) && story.setup.length > 0;
+  }
+
   /** The story's clock at its start. A script's may have moved in its first event. */
   get startMs() {
     const first = Number(this.events[0]?.timeMs ?? this.steps[0]?.nowMs ?? 0);
