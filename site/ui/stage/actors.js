@@ -138,7 +138,9 @@ function headView(t, moment, card) {
   // A refusal or a fault is over once the broker has appended again.
   const isOver = done && ["error", "fault"].includes(chipOf(done, recording).kind)
     && local.some(({ kind, index }) => kind === "append" && index > done.index);
-  if (done && !isOver && !isOpening) {
+  const isAboutEarlierRequest = done?.kind === "refuse" && subject?.kind === "produce"
+    && subject.request === null;
+  if (done && !isOver && !isAboutEarlierRequest && !isOpening) {
     const [spec] = chipForms(chipOf(done, recording), room, size);
     return spec && chip(spec, right - chipWidth(spec, size) / 2, y, size);
   }

@@ -20,12 +20,16 @@ const TELLING = ["create", "fetch", "delete", "roll", "append"];
 const DEFAULT_PRODUCER = { id: "producer:app", role: "producer", name: "app" };
 
 /**
- * Returns the two lines of a record's cell: key and value, or only a name that is neither.
- * @param {{ key?: string | null, value?: string | null, name?: string }} record
+ * Returns the two lines of a record's cell: key and value, or only a name that is neither. A demo
+ * may name a record by its sequence number.
+ * @param {Partial<StoryTables["records"]>} record
  * @returns {[string, string]}
  */
-export const partsOf = ({ key, value, name = "" }) => key && name.startsWith(`${key}=`)
-  ? [key, name.slice(key.length + 1)] : [key && name === value ? key : "", name];
+export function partsOf({ key, value, sequence, name = "" }) {
+  if (key && name.startsWith(`${key}=`)) return [key, name.slice(key.length + 1)];
+  if (name === value) return [key ?? "", name];
+  return name === `seq ${sequence}` ? ["seq", `${sequence}`] : ["", name];
+}
 
 /** @param {string} partition */
 const topicOf = (partition) => partition.replace(/-\d+$/, "");

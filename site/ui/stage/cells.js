@@ -94,19 +94,23 @@ export function cellOf(t, moment, copy) {
 export const copyAt = ({ copies }, { from, to }) => from === to ? copies.get(from) : undefined;
 
 /**
- * Draws a column without a copy: a gap, the torn bytes at the end of the log, or an empty slot.
+ * Draws a column without a copy: a gap, the torn bytes at the end of the log, the same bytes as
+ * they are cut off, or an empty slot.
  * @param {Translate} t
  * @param {Column} column
- * @param {number} tornBytes
+ * @param {{ stray?: number, cut?: number }} tail in bytes
  * @param {Box} box
  */
-function vacancyView(t, { from, to }, tornBytes, box) {
+function vacancyView(t, { from, to }, { stray = 0, cut = 0 }, box) {
   if (from < to) {
     return h("g", { "data-gap": `${from} ${to}` }, cell({ value: `× ${to - from + 1}`,
       tint: "sheet", look: "ghost", word: t("stage.cell.compacted") }, box));
   }
-  if (tornBytes === 0) return rect(box, 6, "floor");
-  return cell({ value: `${tornBytes} B`, tint: "sheet", look: "damaged",
+  if (cut > 0) {
+    return cell({ value: `${cut} B`, tint: "sheet", look: "lost", word: t("stage.cell.cut") }, box);
+  }
+  if (stray === 0) return rect(box, 6, "floor");
+  return cell({ value: `${stray} B`, tint: "sheet", look: "damaged",
     word: t("stage.cell.torn") }, box);
 }
 
@@ -167,7 +171,8 @@ export function cellsView(t, moment, log, selected, motion) {
     if (copy) {
       return part(layout, name, copyView, copy, cellOf(t, moment, copy), box, extrasOf(copy));
     }
-    const tornBytes = column.from === Number(log.replica.logEnd) ? log.stray : 0;
-    return part(layout, name, vacancyView, t, column, tornBytes, box);
+    const { stray, cut = 0 } = log;
+    const tail = column.from === Number(log.replica.logEnd) ? { stray, cut } : {};
+    return part(layout, name, vacancyView, t, column, tail, box);
   });
 }

@@ -23,8 +23,8 @@ export class Columns {
   constructor(layout, logs, view) {
     const { slots } = this.layout = layout;
     const end = Math.max(0, ...logs.map(({ replica }) => Number(replica.logEnd)));
-    const offsets = [...new Set(logs.flatMap(({ copies, stray, replica }) =>
-      [...copies.keys(), ...stray > 0 ? [Number(replica.logEnd)] : []]))].sort((a, b) => a - b);
+    const offsets = [...new Set(logs.flatMap(({ copies, stray, cut, replica }) =>
+      [...copies.keys(), ...stray || cut ? [Number(replica.logEnd)] : []]))].sort((a, b) => a - b);
     const isGone = (/** @type {number} */ offset) => offsets.length > slots
       && logs.flatMap(({ copies }) => copies.get(offset) ?? []).every(isRemoved) && offset < end;
     /** @type {Column[]} */

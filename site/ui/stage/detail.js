@@ -23,11 +23,10 @@ const leavesCached = ({ story }) => story.steps.some((events) =>
  */
 export function chooseDetail({ uses, brokers }, recording, isSimplified) {
   const isKafkaMode = uses.has("controllers");
-  const isDemo = recording.steps.length === 0 && recording.events.length > 0;
   // Among brokers that fsync every write, a power cut that spares one is a story about leaders.
   const hasPowerCut = uses.has("crash") && (isKafkaMode || brokers.every((id) =>
     recording.events.some(({ kind, from }) => kind === "crash" && from === id)));
-  const hasDisk = !isSimplified || isDemo || hasPowerCut
+  const hasDisk = !isSimplified || recording.isDemo || hasPowerCut
     || ABOUT_DISK.some((kind) => uses.has(kind))
     || !isKafkaMode && leavesCached(recording);
   if (hasDisk) uses.add("disk");

@@ -59,7 +59,8 @@ function boundsOf(t, { lastStable, highWatermark, logEnd }, isCompact) {
  * @param {Moment} moment
  * @param {Log} log
  */
-export function flagsOf(t, { state, cast, layout, event, key }, { row, replica, partition }) {
+export function flagsOf(t, { state, cast, layout, event, key, isOpening }, log) {
+  const { row, replica, partition } = log;
   const leads = partition.leader === row.broker;
   // In Kafka mode a dead broker has only an old checkpoint of its high watermark.
   const isDead = state.controllers.size > 0 && replica.role === "offline";
@@ -74,7 +75,7 @@ export function flagsOf(t, { state, cast, layout, event, key }, { row, replica, 
     else if ((isHeldBack || key?.kind === "txn-timeout") && bounds[0]) {
       flags.push({ ...bounds[0], side: 1 });
     }
-  } else if (layout.isCluster && !isDead || event?.kind === "high-watermark"
+  } else if (layout.isCluster && !isDead || !isOpening && event?.kind === "high-watermark"
     && cast.uses.has("watermark") && event.partitions.includes(replica.partition)) {
     const offset = Number(replica.highWatermark);
     const short = t("stage.flag.hw", { offset });

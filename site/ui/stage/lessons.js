@@ -77,7 +77,7 @@ export function windowView(moment, log) {
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Log} log
- * @returns {{ text: string, isWindow?: boolean, size?: number } | null}
+ * @returns {{ text: string, short?: string, isWindow?: boolean, size?: number } | null}
  */
 export function noteOf(t, moment, log) {
   if (log.replica.swap) return { text: t(`stage.swap.${log.replica.swap}`) };
@@ -92,8 +92,9 @@ export function noteOf(t, moment, log) {
   const [batches = []] = windows;
   const n = batches.length;
   const seq = [...new Set([batches[0]?.firstSeq, batches.at(-1)?.lastSeq])].join("..");
-  return { text: t(n === 0 ? "stage.window.empty" : n === 1 ? "stage.window.one"
-    : "stage.window.many", { n, seq }), isWindow: true };
+  if (n === 0) return { text: t("stage.window.empty"), isWindow: true };
+  return { text: t(n === 1 ? "stage.window.one" : "stage.window.many", { n, seq }),
+    short: t("stage.window.short", { seq }), isWindow: true };
 }
 
 /**
@@ -105,14 +106,14 @@ export function noteView(t, moment, log) {
   const { note: y, card } = log.row;
   const note = y !== null && noteOf(t, moment, log);
   if (!note) return null;
-  const { text, isWindow, size } = note;
+  const { text, short = text, isWindow, size } = note;
   const { slots, pitch } = moment.layout;
   const x = moment.layout.start + 3;
   const mark = { x, y: y - 5, w: isWindow ? 16 : 0, h: 10 };
   const left = x + mark.w + (mark.w && 8);
   return [
     isWindow && rect(mark, 3, "indigo-bg", "indigo"),
-    label(text, left, y, { colour: "indigo", weight: 600, anchor: "start",
+    label([text, short], left, y, { colour: "indigo", weight: 600, anchor: "start",
       max: card.x + card.w - 6 - left }),
     size !== undefined && bytesBar(t, size, { x, y: y + 12, w: slots * pitch - 6, h: 46 }),
   ];

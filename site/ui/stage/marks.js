@@ -70,24 +70,29 @@ const LOCAL = { append: "append", park: "waiting", refuse: "error", timeout: "er
 /**
  * A recording may grow, so `next` is the first event that is still unread; -1 is the setup.
  * @type {WeakMap<Recording, { byRecord: Map<string, string>, order: Map<unknown, number>,
- *   next: number }>}
+ *   batches: number, next: number }>}
  */
 const tints = new WeakMap();
 
 /**
  * Returns a record's colour. Keys, or values without one, take the tints in order of appearance.
+ * A demo shows neither, so each of its batches takes the next tint.
  * @param {Recording} recording
  * @param {string} [record]
  */
 export function tintOf(recording, record = "") {
   let known = tints.get(recording);
-  if (!known) tints.set(recording, known = { byRecord: new Map(), order: new Map(), next: -1 });
+  if (!known) {
+    known = { byRecord: new Map(), order: new Map(), batches: 0, next: -1 };
+    tints.set(recording, known);
+  }
   const { byRecord, order } = known;
   for (; known.next < recording.events.length; known.next++) {
     const changes = recording.events[known.next]?.changes ?? recording.story.setup;
     for (const { table, id, set } of changes) {
+      if (table === "batches" && set) known.batches++;
       if (table !== "records" || set?.name === undefined || set.marker) continue;
-      const name = set.key ?? set.value;
+      const name = recording.isDemo ? known.batches : set.key ?? set.value;
       if (!order.has(name)) order.set(name, order.size);
       byRecord.set(id, `tint-${Number(order.get(name)) % TINTS}`);
     }

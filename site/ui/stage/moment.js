@@ -18,6 +18,7 @@ import { middleOf } from "./geometry.js";
  * @property {StoryTables["partitions"]} partition
  * @property {Map<number, Copy>} copies by offset
  * @property {number} stray how many bytes at the end of its files belong to no batch
+ * @property {number} [cut] how many such bytes the current event has cut off
  */
 
 /**
@@ -67,8 +68,11 @@ export class Moment {
     this.isGuessing = viewpoint.isGuessing;
     this.isOpening = viewpoint.isOpening;
     this.event = recording.events[index];
+    // Only one of a demo's logs may be about them.
+    const isUnnumbered = recording.isDemo && state.records.values().next().value?.sequence === null;
     /** whether sequence numbers and dedup windows matter now */
-    this.showsSequences = cast.uses.has("sequences") || cast.dedupSteps.has(this.event?.step ?? -1);
+    this.showsSequences = !isUnnumbered
+      && (cast.uses.has("sequences") || cast.dedupSteps.has(this.event?.step ?? -1));
     /** the event to mark, once it has happened */
     this.key = viewpoint.key !== null && viewpoint.key < count
       ? recording.events[viewpoint.key] : undefined;
@@ -138,9 +142,16 @@ export class Moment {
   fillLogs(viewpoint) {
     const { state, recording, cast, layout } = this;
     const index = this.event?.index ?? -1;
-    const recent = recording.events.slice(Math.max(index - LOOK_BACK, 0), index + 1).reverse();
+    // A demo's section opens on the end of its log, wherever the section before it has looked.
+    const recent = this.isOpening && recording.isDemo ? []
+      : recording.events.slice(Math.max(index - LOOK_BACK, 0), index + 1).reverse();
     const selected = state.copies.get(viewpoint.copy ?? "");
-    for (const log of this.logs) log.stray = strayOf(state, log.id);
+    for (const log of this.logs) {
+      log.stray = strayOf(state, log.id);
+      if (this.event?.kind !== "truncate") continue;
+      log.cut = Math.max(strayOf(recording.stateAt(index), log.id) - log.stray, 0);
+      recording.stateAt(this.count);
+    }
     const records = new Set(this.key?.records.length ? this.key.records : recent.find((event) =>
       event.records.length > 0 && event.step === this.event?.step)?.records);
     // Of much work, the part that was done twice matters.

@@ -31,7 +31,7 @@ import { rect } from "./shapes.js";
 import { placePosition, stripView } from "./strip.js";
 import { wiresView } from "./wires.js";
 
-/** @import { Recording } from "../player/recording.js" */
+/** @import { Event, Recording } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Guess } from "./emphasis.js" */
 /** @import { Box } from "./geometry.js" */
@@ -76,6 +76,14 @@ const LESSON_HEIGHT = 340;
 /** @param {Cast} cast */
 const footOf = ({ extent, uses }) =>
   extent >= LONG_LOG && uses.has("assignments") && !uses.has("buffer-panel") ? OVERVIEW_HEIGHT : 0;
+
+/**
+ * Reports whether an event comes before the first that is played. So does the change of log with
+ * which a demo's section begins.
+ * @type {(recording: Recording, event: Event, firstStep: number) => boolean}
+ */
+const setsTheScene = (recording, { step, kind, index }, firstStep) =>
+  step < firstStep || kind === "setup" && index === recording.startOf(firstStep);
 
 /**
  * Notes where a moment's cells and flags are, so that the next can move them from there.
@@ -216,7 +224,7 @@ export class Stage extends Canvas {
     const isGuessing = Boolean(guess?.choose) && !guess?.keepsDrawing;
     const isResting = part === 1 && (key === null ? isGuessing : key <= index)
       && recording.events[index + 1]?.step !== event?.step;
-    const isOpening = event !== undefined && event.step < (frame.firstStep ?? 0);
+    const isOpening = event !== undefined && setsTheScene(recording, event, frame.firstStep ?? 0);
     const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key, isResting,
       partition, isOpening };
     const Kind = this.momentFor(cast);
@@ -234,12 +242,13 @@ export class Stage extends Canvas {
       () => this.records(moment, before, selected?.record));
     return h("div", { class: "scene", vars: { "stage-scale": zoom } },
       h("svg", { width, height, "aria-hidden": true },
-        this.keep("actors", [moment], () => this.actors(moment, messages)),
+        this.keep("actors", [moment], () => this.actors(moment)),
         records,
         overview && this.keep("overview", [moment], () => h("g", null,
           rect({ x: 0, y: height - foot, w: width, h: foot }, 0, "floor"),
           overviewView(t, moment, overview))),
         still,
+        this.keep("resting", [messages], () => h("g", null, messages.resting)), // over the arrow
         frame.isFile && !cast.uses.has("overview") && partitionCaption(t, moment),
         this.keep("emphasis", [moment, said], () => h("g", null,
           keyEventView(t, moment, messages.chips), said && saidView(t, moment, said)))),
@@ -304,9 +313,8 @@ export class Stage extends Canvas {
    * Draws all that stands still within a moment.
    * @private
    * @param {Moment} moment
-   * @param {Messages} messages
    */
-  actors(moment, messages) {
+  actors(moment) {
     const { t, icons } = this;
     const extras = lazyExtras.module;
     const { width, height, cards, legend, groups, lists, outside } = moment.layout;
@@ -320,7 +328,6 @@ export class Stage extends Canvas {
       h("g", null, axisView(t, moment), this.panelView(moment)),
       moment.hasCoordinator && coordinatorView(t, moment),
       h("g", null, applicationsView(moment), outside && extras?.outsideView(t, moment, outside)),
-      legend && legendView(t, moment, legend),
-      messages.resting);
+      legend && legendView(t, moment, legend));
   }
 }

@@ -111,6 +111,15 @@ function positions(t, { state, cast, seats, layout }, id) {
 }
 
 /**
+ * Names a demo's batch, whose records have either one name or their sequence numbers.
+ * @type {(state: Moment["state"], records: string[]) => string}
+ */
+function demoBatchName(state, records) {
+  const [first, last] = [records[0], records.at(-1)].map((id) => state.records.get(id ?? ""));
+  return first?.name === last?.name ? first?.name ?? "" : `${first?.name}..${last?.sequence}`;
+}
+
+/**
  * Returns a line about records: it names one or two, and counts them where that does not fit. A
  * name that is a number would read as a count, and one that records share needs a count as well.
  * @param {Translate} t
@@ -121,9 +130,13 @@ function positions(t, { state, cast, seats, layout }, id) {
  * @param {string} [countKey] the message that counts several
  * @returns {Words | null}
  */
-function about(t, { state }, key, colour, records, countKey = "stage.status.several") {
+function about(t, { state, recording }, key, colour, records, countKey = "stage.status.several") {
   const n = records.length;
   if (n === 0) return null;
+  if (recording.isDemo) {
+    const text = t(key, { records: demoBatchName(state, records) });
+    return { ...strong(text, colour), short: t(key).trim() };
+  }
   const names = [...new Set(records.map((id) => state.records.get(id)?.name ?? ""))];
   const isShared = names.length === 1 && (n > 1 || key.includes(".reader.")
     && [...state.records.values()].filter(({ name }) => name === names[0]).length > 1);
@@ -301,6 +314,7 @@ function outcome(t, moment, id) {
   const last = cast.recent(id, count, 4)
     .find(({ kind }) => ["produce", "timeout", "start"].includes(kind));
   if (!last || last.kind === "start" || moment.isOpening) return null;
+  if (recording.isDemo && last.step !== moment.event?.step) return null; // of another section
   if (last.kind === "timeout") return strong(t("stage.status.timeout"), "differs");
   const isOver = last.request === null && count >= recording.startOf(last.step + 1)
     && ![...state.waiting.values()].some(({ from }) => from === id);
