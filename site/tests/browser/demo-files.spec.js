@@ -84,7 +84,7 @@ test("on a phone, damage moves nothing and its sentence is in view", async ({ pa
   await page.setViewportSize({ width: 320, height: 568 });
   const { slider, sentence, byte } = await openFiles({ page, site });
   const offset = byte("Byte 6, baseOffset"); // it has the longest sentence
-  await slider.evaluate((input) => input.scrollIntoView());
+  await slider.evaluate((input) => input.closest("label").scrollIntoView());
   const places = () => Promise.all([slider.boundingBox(), offset.boundingBox()]);
   const before = await places();
   await offset.click();

@@ -56,8 +56,10 @@ test("the player knows no session, lesson or cluster", () => {
 });
 
 test("the files panel knows no widget, session, player or page", () => {
-  const others = new RegExp(`^(js|embed)/|^ui/(${WIDGETS.join("|")}|session|player)/`);
+  const others = new RegExp(`^js/|^ui/(${WIDGETS.join("|")}|session|player)/`);
   assert.deepEqual(importsBetween(/^ui\/files\//, others), []);
+  // That module has the types of the engine's calls.
+  assert.deepEqual(importsBetween(/^ui\/files\//, /^embed\/(?!klog\.mjs)/), []);
 });
 
 test("saved work knows nothing else, and alone uses the store", () => {
