@@ -18,8 +18,12 @@ import (
 // ModTime is the date of every archived file, so that the same sources produce the same bytes.
 var ModTime = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// Gzip compresses data at the default level, as web servers do.
-func Gzip(data []byte) []byte { return gzipAt(gzip.DefaultCompression, data) }
+// serverLevel is the lowest of Go's levels that compresses as well as zlib's default, which web
+// servers use. Go's own default is faster, and leaves base64 text more than a quarter larger.
+const serverLevel = 7
+
+// Gzip compresses data about as much as a web server does.
+func Gzip(data []byte) []byte { return gzipAt(serverLevel, data) }
 
 // GzipBest compresses data as far as gzip can, for a file that is stored that way.
 func GzipBest(data []byte) []byte { return gzipAt(gzip.BestCompression, data) }
