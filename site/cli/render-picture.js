@@ -31,7 +31,7 @@ import { FONT, estimateWidth } from "./render-font.js";
  * Returns the text of an SVG file.
  * @param {Recording} recording
  * @param {Shot} shot
- * @param {string} tokens the text of tokens.css
+ * @param {string} tokens the text of tokens.css and picture-tokens.css
  */
 export function pictureOf(recording, shot, tokens) {
   const { view, lang, start, from, to, key, icons = {} } = shot;
@@ -58,7 +58,7 @@ export function pictureOf(recording, shot, tokens) {
 
 /**
  * @param {Lang} lang
- * @param {string} tokens the text of tokens.css
+ * @param {string} tokens the text of tokens.css and picture-tokens.css
  */
 export const themeOf = (lang, tokens) => ({ lang, font: FONT, colourOf: lightColours(tokens) });
 
@@ -71,7 +71,7 @@ function lightColours(css) {
     .map(([, token, colour]) => [token, colour]));
   return (/** @type {string} */ token) => {
     const colour = colours.get(token);
-    if (!colour) throw new Error(`tokens.css has no colour --${token}`);
+    if (!colour) throw new Error(`there is no colour --${token}`);
     return colour;
   };
 }

@@ -4,7 +4,8 @@ import { isatty } from "node:tty";
 import { parseArgs } from "node:util";
 
 import { callPlay } from "../runtime/calls.js";
-import tokens from "../ui/css/tokens.css";
+import pictureTokens from "../ui/css/picture-tokens.css";
+import commonTokens from "../ui/css/tokens.css";
 import { boundsOf } from "../ui/guide/author-guide.js";
 import { loadAll } from "../ui/lazy.js";
 import { Recording } from "../ui/player/recording.js";
@@ -16,6 +17,8 @@ import { pictureOf, themeOf } from "./render-picture.js";
 /** @import { PlayStep } from "../embed/klog.mjs" */
 /** @import { Caller } from "../runtime/calls.js" */
 /** @import { Source } from "../ui/source/source.js" */
+
+const tokens = commonTokens + pictureTokens;
 
 const USAGE =
   "usage: kaen-log render FILE [--step N] [--view stage|timeline|cluster] [--lang en|th]\n";

@@ -7,7 +7,6 @@ import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
-import { DemoCard } from "./demo-card.js";
 import { emit, emitError } from "./events.js";
 import { Poster, alertFallbackView, fallbackView } from "./fallback.js";
 import { availableHeight, onShown } from "./host-page.js";
@@ -19,6 +18,7 @@ import { getSession, setup } from "./session.js";
 import { Shadow } from "./shadow.js";
 
 /** @import { Call, Context, Outcome, View } from "../ui/types.js" */
+/** @import { DemoCard } from "./demo-card.js" */
 /** @import { KlogElement } from "./element.mjs" */
 /** @import { Session, Views } from "./session.js" */
 
@@ -68,11 +68,18 @@ export class Component {
     this.isReady = false;
     this.isDirty = false;
     this.preloader = new Preloader(this);
-    this.card = kind.isDemo ? new DemoCard(this) : null;
+    /** @private @type {DemoCard | null} */
+    this.ownCard = null;
     this.moves = new Moves(this);
     this.poster = new Poster(() => this.update());
     onShown(host, () => this.fit());
     this.onHashChange = () => this.view?.openLink?.();
+  }
+
+  /** A demo's card. In the course, it has none until its view has been downloaded. */
+  get card() {
+    if (this.kind.isDemo && setup.DemoCard) this.ownCard ??= new setup.DemoCard(this);
+    return this.ownCard;
   }
 
   /** Whether it has started the engine, or is about to. */
@@ -305,7 +312,7 @@ export class Component {
     const { host, controller, lang } = this;
     this.shadow.setState(controller.state);
     this.updateStyles();
-    const content = this.card?.view() ?? this.playgroundView();
+    const content = this.card?.view() ?? this.plainView();
     const focused = this.root.activeElement;
     render(this.root, h("div", { role: "group", lang,
       class: host.present ? "frame presenting" : "frame", "aria-label": this.label }, content));
@@ -327,8 +334,8 @@ export class Component {
     this.shadow.setStyles([shellStyles, ...this.card?.styles ?? [], ...ofViews]);
   }
 
-  /** A playground's view has its own buttons. Until it draws, the author's content shows. */
-  playgroundView() {
+  /** Draws a view that has its own buttons. Until it has loaded, the author's content shows. */
+  plainView() {
     const { host } = this;
     const content = this.view?.render() ?? null;
     const poster = !content && this.posterView();

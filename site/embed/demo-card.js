@@ -1,5 +1,5 @@
-// The card of <klog-demo>: Run, the verdict, the tabs and the command. It is in the entry script,
-// so that nothing moves when the view arrives with the content of the tabs.
+// The card of <klog-demo>: Run, the verdict, the tabs and the command. An author's page has it in
+// the entry script, so that nothing moves when the view arrives with the content of the tabs.
 
 import { specOf } from "../runtime/demos.js";
 import { CODE, button, stopButton } from "../ui/controls.js";

@@ -1,10 +1,8 @@
 // klog-demo.mjs: the elements as a module.
 
-import { start } from "./element.js";
-import { defineQuote } from "./quote-element.js";
+import { startElements } from "./author-page.js";
 
 export { KlogDemoElement, KlogPlaygroundElement, define } from "./element.js";
 export { KlogQuoteElement } from "./quote-element.js";
 
-start(import.meta.url);
-defineQuote();
+startElements(import.meta.url);

@@ -56,7 +56,7 @@ reflect(KlogQuoteElement.prototype, {
   run: (_, host) => () => componentOf(host).run(),
 });
 
-/** Defines <klog-quote>, unless the name is taken. The course has no quotes, and leaves it out. */
+/** Defines <klog-quote>, unless the name is taken. */
 export function defineQuote() {
   if (globalThis.customElements && !customElements.get("klog-quote")) {
     customElements.define("klog-quote", KlogQuoteElement);

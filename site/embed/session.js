@@ -41,6 +41,8 @@ export const setup = {
   loadQuote: null,
   /** @type {(() => Promise<string>) | null} replaces files.demos in home */
   loadPackedDemos: null,
+  /** @type {typeof import("./demo-card.js").DemoCard | null} the course sets it later */
+  DemoCard: null,
   /** @type {Course | null} */
   course: null,
 };

@@ -1,5 +1,6 @@
 // Downloads the views that only some elements of the course need.
 
+import { setup } from "../embed/session.js";
 import { placementOf } from "../ui/layouts.js";
 import { Lazy } from "../ui/lazy.js";
 import { isIncident } from "../ui/slots.js";
@@ -16,8 +17,9 @@ export const loadCluster = () => lazyCluster.load();
  */
 export async function loadViewsOf(host) {
   if (host.localName === "klog-demo") {
-    const { Demo } = await import("../ui/demo/demo.js");
-    return { ...views, demo: (context) => new Demo(context) };
+    const { DemoCard, withDemo } = await import("./demo-views.js");
+    setup.DemoCard = DemoCard;
+    return withDemo(views);
   }
   if (isIncident(host)) {
     const [{ withCluster }, { withIncident }] = await Promise.all([

@@ -37,7 +37,7 @@ func TestStylesUseTokensOnly(t *testing.T) {
 	}
 	colour := regexp.MustCompile(`#[0-9A-Fa-f]{3,8}\b|\brgba?\(|\bhsl|url\(`)
 	for _, f := range files {
-		if filepath.Base(f) == "tokens.css" {
+		if strings.HasSuffix(f, "tokens.css") {
 			continue
 		}
 		css, err := os.ReadFile(f)

@@ -173,7 +173,7 @@ test("one button runs the three whole demos, whose output is a press away @smoke
     const { run, cards, verdicts, runAll } = demoCardsOn(page, "en");
     await expect(run).toBeEnabled();
     await expect(verdicts).toHaveText(["", "", ""]);
-    expect(site.requests.filter((path) => path.includes("part-demo."))).toEqual([]);
+    expect(site.requests.filter((path) => path.includes("part-demo-views."))).toEqual([]);
     await runAll();
     await expect(run).toBeFocused();
     const dedup = cards.nth(1);

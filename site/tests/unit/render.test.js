@@ -18,7 +18,7 @@ await loadAll();
 
 const site = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, site), "utf8");
-const TOKENS = read("ui/css/tokens.css");
+const TOKENS = read("ui/css/tokens.css") + read("ui/css/picture-tokens.css");
 
 const CHARACTERS = String.raw`(?:[^<>&"\p{Cc}\p{Cs}\ufffe\uffff]|\n|&(?:amp|lt|gt|quot);)*`;
 const TAG = new RegExp("<(/?)(svg|title|desc|g|rect|circle|path|polyline|text)" +

@@ -1,4 +1,4 @@
-// The colours of ui/css/tokens.css: their contrast in both schemes, and how the styles use them.
+// The colour tokens: their contrast in both schemes, and how the styles use them.
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
@@ -8,14 +8,16 @@ const site = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, site), "utf8").replace(/\/\*[^]*?\*\//g, "");
 const styles = ["css/", "ui/css/"]
   .flatMap((folder) => readdirSync(new URL(folder, site)).map((name) => folder + name))
-  .filter((path) => !path.endsWith("/tokens.css")).map((path) => [path, read(path)]);
+  .filter((path) => !path.endsWith("tokens.css")).map((path) => [path, read(path)]);
 
 /** Returns the custom properties in a text as [name, value]. */
 const declarations = (css) => [...css.matchAll(/(?<![\w-])--([a-z0-9-]+):\s*([^;]+);/g)]
   .map(([, name, value]) => [name, value]);
 
 const PAIR = /light-dark\((#[0-9A-F]{6}), (#[0-9A-F]{6})\)/;
-const [tokens, fallback] = read("ui/css/tokens.css").split("@supports not").map(declarations);
+const halves = ["tokens", "picture-tokens"]
+  .map((name) => read(`ui/css/${name}.css`).split("@supports not").map(declarations));
+const [tokens, fallback] = [0, 1].map((i) => halves.flatMap((sheet) => sheet[i]));
 const colours = new Map(tokens.filter(([, value]) => value.includes("#")));
 const colour = (name, scheme) => PAIR.exec(colours.get(name))[scheme === "light" ? 1 : 2];
 

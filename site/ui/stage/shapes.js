@@ -1,4 +1,4 @@
-// SVG shapes. A colour is the name of a token in tokens.css.
+// SVG shapes. A colour is the name of a token in tokens.css or picture-tokens.css.
 
 import { h } from "../dom.js";
 import { along, lengthOf } from "./geometry.js";
