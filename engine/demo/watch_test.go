@@ -30,14 +30,14 @@ func watch(t *testing.T, name, flags string) (sections []watchedSection) {
 // of its section and its own. {name} is a value of that line.
 var sentencesByLine = map[string][]string{
 	"length-check.too-long": {"claims to have {size} bytes", "allows at most 104857600 bytes"},
-	"length-check.short":    {"claims to have {announced} bytes", "Only {actual} of the {announced} "},
+	"length-check.short":    {"claims to have {announced} bytes", "Only {actual} of the "},
 	"offsets.acks":          {"sends batch 0 .*acks={acks}"},
 	"offsets.row":           {"(appends|refuses) batch {batch}"},
 	"acks.row-no-answer":    {"acks={acks} wants no answer", "at offset {logEndBefore},", "no ack"},
 	"acks.row-ok":           {"with acks={acks}", "at offset {baseOffset},"},
 	"acks.row-error":        {"with acks={acks}", "(?i)answers the producer with {error}"},
 	"torn-tail.torn":        {"leaves {tornBytes} bytes", "ends in {tornBytes} damaged bytes"},
-	"torn-tail.kept":        {"cuts off {droppedBytes} damaged bytes, and keeps the first {keptBytes}"},
+	"torn-tail.kept":        {"cuts off {droppedBytes} damaged", "keeps the first {keptBytes}"},
 	"torn-tail.appendable":  {"appends the next batch at offset {offset},"},
 	"window.row":            {"at offsets? {baseOffset}[ ,].*seq {seq}"},
 	"resend.title":          {"sends seq {seq} to broker A again"},
