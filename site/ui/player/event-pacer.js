@@ -51,7 +51,6 @@ export class EventPacer {
     const isLong = key === undefined && commands.length > MAX_PRESS_COMMANDS;
     const pace = isStory ? PACES.story : PACES.press;
     if (isFast) player.playTo(end, PACES.run);
-    else if (playhead.recording.isDemo) player.playTo(end, PACES.watch);
     else if (isLong) player.playTo(end, PACES.story);
     else player.playTo(end, pace, (events) => keyEventOf(events, key) ?? keyEventOf(events));
   }

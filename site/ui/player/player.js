@@ -202,8 +202,8 @@ export class Player {
 
   /** The first and last positions that the transport can reach. */
   get limits() {
-    const [from = 0, to = Infinity] = this.#range;
-    return { first: this.#playhead.openingOf(from), last: this.#playhead.positionOf(to) };
+    const [first = 0, last = 0] = this.#range.map((step) => this.#playhead.positionOf(step));
+    return { first, last };
   }
 
   /**

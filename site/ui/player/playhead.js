@@ -115,16 +115,6 @@ export class Playhead {
   }
 
   /**
-   * Returns the position from which a step plays. A demo's section opens on its own log, so a
-   * change of log at its start has already happened.
-   * @param {number} step
-   */
-  openingOf(step) {
-    const position = this.positionOf(step);
-    return this.beats[position]?.event.kind === "setup" ? position + 1 : position;
-  }
-
-  /**
    * Stops before fromStep, and splits any run that crosses either end of the range.
    * @param {number} fromStep
    * @param {number} toStep
@@ -134,7 +124,7 @@ export class Playhead {
     const isBoundary = (/** @type {number} */ cut) =>
       (this.beats[beatsWithin(this.beats, cut) - 1]?.end ?? 0) === cut;
     if (!cuts.every(isBoundary)) this.beats = beatsOf(this.recording, cuts);
-    this.moveTo(this.openingOf(fromStep));
+    this.moveTo(this.positionOf(fromStep));
     this.isCued = true;
   }
 

@@ -31,7 +31,7 @@ import { rect } from "./shapes.js";
 import { placePosition, stripView } from "./strip.js";
 import { wiresView } from "./wires.js";
 
-/** @import { Event, Recording } from "../player/recording.js" */
+/** @import { Recording } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Guess } from "./emphasis.js" */
 /** @import { Box } from "./geometry.js" */
@@ -76,14 +76,6 @@ const LESSON_HEIGHT = 340;
 /** @param {Cast} cast */
 const footOf = ({ extent, uses }) =>
   extent >= LONG_LOG && uses.has("assignments") && !uses.has("buffer-panel") ? OVERVIEW_HEIGHT : 0;
-
-/**
- * Reports whether an event comes before the first that is played. So does the change of log with
- * which a demo's section begins.
- * @type {(recording: Recording, event: Event, firstStep: number) => boolean}
- */
-const setsTheScene = (recording, { step, kind, index }, firstStep) =>
-  step < firstStep || kind === "setup" && index === recording.startOf(firstStep);
 
 /**
  * Notes where a moment's cells and flags are, so that the next can move them from there.
@@ -224,7 +216,7 @@ export class Stage extends Canvas {
     const isGuessing = Boolean(guess?.choose) && !guess?.keepsDrawing;
     const isResting = part === 1 && (key === null ? isGuessing : key <= index)
       && recording.events[index + 1]?.step !== event?.step;
-    const isOpening = event !== undefined && setsTheScene(recording, event, frame.firstStep ?? 0);
+    const isOpening = event !== undefined && event.step < (frame.firstStep ?? 0);
     const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key, isResting,
       partition, isOpening };
     const Kind = this.momentFor(cast);
