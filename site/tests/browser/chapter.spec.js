@@ -7,7 +7,6 @@ import { FILES, integrityOf, put, shared } from "../support/element.js";
 import { demoOn, identical, languages, test, verdict } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
-import { playgroundOf } from "../support/playground.js";
 import { serve } from "../support/server.js";
 
 test("Run verifies its own section, which gets a check mark @smoke",

@@ -70,7 +70,7 @@ test("Watch plays one section above its lines, and Run changes no tab @smoke @fi
     await expect(lines).toContainText("acks");
   });
 
-test("Watch follows the flags, and the result has no story and no files", async ({ page, site }) => {
+test("Watch follows the flags, and the result has no story or files", async ({ page, site }) => {
   const demo = (await openChapter({ page, site }, "en")).section("torn-tail");
   const { element } = demo;
   await demo.openFlags();
@@ -167,8 +167,7 @@ for (const { path, lang } of pagesWith('class="card demo-strip"')) {
     await expect(demo.element).toBeInViewport({ ratio: 0.99 });
     await expect(picture).toBeHidden();
     expect(await boxesOf([strip, step])).toEqual(before);
-    await expect(page.locator(`[data-sections~="${name}#torn-tail"], [data-sections~="${name}#gap"]`)
-      .first()).toContainText("✓");
+    await expect(page.locator(`[data-sections^="${name}#"] .verified`).first()).toBeAttached();
     await step.click();
     await expect(picture).toBeVisible();
     await expect(demo.element).toBeHidden();

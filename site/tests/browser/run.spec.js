@@ -5,7 +5,8 @@ import { expect } from "@playwright/test";
 
 import { openChapter } from "../support/chapter.js";
 import { golden } from "../support/dist.js";
-import { DEMO_NAMES, demoOn, identical, open, saveData, test, verdict } from "../support/fixture.js";
+import { DEMO_NAMES, demoOn, identical, open, saveData, test, verdict }
+  from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { changed, gate, missing } from "../support/server.js";
 import { exhaustiveIf } from "../support/tier.js";

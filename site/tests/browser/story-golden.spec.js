@@ -7,8 +7,6 @@ import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
 import { pagesWith } from "../support/pages.js";
 
-const PHONE = { width: 390, height: 664 };
-
 test.use({ reducedMotion: "reduce", viewport: { width: 1366, height: 768 } });
 
 /** The verdict is "Identical", and the golden box has the text of the script that has just run. */
