@@ -211,9 +211,13 @@ func acksSection(e *env, c *step.Producer, node *sim.Replica) *Section {
 		{head: "log end ก่อน → หลัง"},
 	}}
 	gateSays := ""
-	for _, acks := range []int16{partition.AcksNone, partition.AcksLeader, partition.AcksAll, 2} {
+	for i, acks := range []int16{partition.AcksNone, partition.AcksLeader, partition.AcksAll, 2} {
 		b := c.Adopt(e.batch(batch.NoProducer, 1, stateAcknowledged))
-		e.story.nameBatches(byAcks, int(acks))
+		if e.only == "" {
+			e.story.nameBatches(byAcks, int(acks))
+		} else { // the recovery demo only counts these batches
+			e.story.nameBatches(byRow, e.o.Batches+i)
+		}
 		a := e.send(c, node, acks, b, sim.Faults{})
 		acksClaims(acks, a)
 		moved := decimal(a.before) + " → " + decimal(a.after)

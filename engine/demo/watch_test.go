@@ -156,3 +156,11 @@ func TestRequestsHaveTheNamesOfTheOutput(t *testing.T) {
 		}
 	}
 }
+
+func TestTheRecoveryDemoNamesNoRecordByItsAcks(t *testing.T) {
+	run, _ := runInMemory(t, "recovery", "story=true lang=en")
+	story := string(run.Story)
+	if !strings.Contains(story, `"name":"batch 5"`) || strings.Contains(story, `"name":"acks=`) {
+		t.Error("its six batches are not called batch 0 to batch 5")
+	}
+}
