@@ -228,7 +228,7 @@ test.describe("without scripts", () => {
         .map(({ path }) => path).concat(more.map((name) => `${name}.html`));
       const header = page.getByRole("banner");
       const links = header.locator("a[href$='.html']:not([hreflang]):visible");
-      for (const width of [320, 640, 736, 1366]) {
+      for (const width of [320, 640, 736, 880, 1366]) {
         await page.setViewportSize({ width, height: 768 });
         await page.goto(`${site.url}en/glossary.html`);
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
