@@ -112,7 +112,7 @@ func (n *storyNarrator) nameBatches(as naming, number int) {
 		name.InSentence = inBoth("batch " + decimal(int64(number)))
 		name.InPicture = name.InSentence
 	case byAcks:
-		name.InSentence = narration.Message{"the batch", "batch นี้"}
+		name.InSentence = narration.Message{"the batch", "batch"}
 		name.InPicture = inBoth("acks=" + decimal(int64(number)))
 	case asNext:
 		name.InSentence = narration.Message{"the next batch", "batch ถัดไป"}

@@ -46,15 +46,15 @@ for (const [name, damage, expected] of [
     + `wrong magic byte, so its format is unknown. ${TWO_GO}`],
   ["a flip in the leader epoch", { flips: [1019] }, "Kafka's recovery would keep all 1,415 bytes. "
     + "The CRC does not cover partitionLeaderEpoch, so a flip there goes unnoticed."],
-  ["a higher offset", { flips: [1010] }, "Recovery would keep 1,141 bytes and drop 274. The CRC "
-    + "does not cover baseOffset, so the batch at offset 10 moves to offset 266. The batch at "
-    + "offset 11 is out of order. The intact batch after it goes too. Kafka checks offsets "
-    + "differently."],
+  ["a higher offset", { flips: [1010] }, "This broker would keep 1,141 bytes and drop "
+    + "274. The CRC does not cover baseOffset, so the batch at offset 10 moves to offset 266. The "
+    + "batch at offset 11 is out of order. The intact batch after it goes too. Kafka checks "
+    + "offsets differently."],
   ["a higher offset in the last batch", { flips: [1285] }, "Kafka's recovery would keep all 1,415 "
     + "bytes. The CRC does not cover baseOffset, so the batch at offset 12 moves to offset 13."],
-  ["an offset beyond 53 bits", { flips: [1278] }, "Recovery would keep 1,278 bytes and drop 137. "
-    + "The batch at offset 12 now claims offset 72057594037927948, which is not valid there. "
-    + "Kafka checks offsets differently."],
+  ["an offset beyond 53 bits", { flips: [1278] }, "This broker would keep 1,278 bytes "
+    + "and drop 137. The batch at offset 12 now claims offset 72057594037927948, which is not "
+    + "valid there. Kafka checks offsets differently."],
   ["a cut in a batch", { cut: 1200 }, "Kafka's recovery would keep 1,141 bytes and drop 59. "
     + "The batch at offset 11 is torn: the file ends before it does."],
   ["a cut between two batches", { cut: 1141 }, "Kafka's recovery would keep all 1,141 bytes. "

@@ -169,7 +169,7 @@ export class Demo {
       state: own.difference || th.difference ? "differs" : thai.golden ? "same" : "own",
       outputs: { th, [lang]: own },
       isLeftOut: Boolean(section) && !thai.sections.some(({ id }) => id === section),
-      files: new FilesTab({ t, engine, update, files: translated.files ?? [] }),
+      files: new FilesTab({ t, engine, update }, translated),
     };
     this.invalid = undefined;
     this.runs++;

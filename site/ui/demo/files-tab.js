@@ -2,14 +2,21 @@
 
 import { Lazy } from "../lazy.js";
 
-/** @import { FilesPanel } from "../files/files.js" */
+/** @import { DemoResult } from "../../embed/klog.mjs" */
+/** @import { FilesContext, FilesPanel } from "../files/files.js" */
 
 const lazyFiles = new Lazy(() => import("../files/files.js"));
 
 export class FilesTab {
-  /** @param {ConstructorParameters<typeof FilesPanel>[0]} options */
-  constructor(options) {
-    this.options = options;
+  /**
+   * @param {Pick<FilesContext, "t" | "engine" | "update">} context
+   * @param {DemoResult} result with its files
+   */
+  constructor(context, { files = [], events }) {
+    // The output is about the first log that the demo writes.
+    const first = events.map(({ file }) => `${file}`).find((name) => name.endsWith(".log"));
+    /** @private */
+    this.options = { ...context, files, first };
     /** @private @type {FilesPanel | null} */
     this.panel = null;
   }

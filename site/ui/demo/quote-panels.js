@@ -22,7 +22,7 @@ export async function quotePanel({ host, lang, engine, update }, { tab, run, sec
   Reflect.deleteProperty(options, "dir"); // a quote always runs in memory
   const result = await callDemo(engine, run.demo, options, call);
   if (tab === "files") {
-    const files = new FilesTab({ t, engine, update, files: result.files ?? [] });
+    const files = new FilesTab({ t, engine, update }, result);
     return { view: () => files.view() };
   }
 

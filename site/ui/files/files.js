@@ -19,7 +19,11 @@ export { default as styles } from "./files.css";
  * @property {Caller} engine of the lessons' module
  * @property {() => void} update redraws the widget
  * @property {readonly RunFile[]} files
+ * @property {string | undefined} [first] the name of the file to open on
  */
+
+/** From this width in pixels on, a window has room for a segment's whole name. */
+const WIDE = 640;
 
 export class FilesPanel {
   #context;
@@ -31,7 +35,8 @@ export class FilesPanel {
   /** @param {FilesContext} context */
   constructor(context) {
     this.#context = context;
-    this.#selected = firstToShow(context.files);
+    this.#selected = context.files.find(({ name }) => name === context.first)
+      ?? largestLastSegment(context.files);
   }
 
   view() {
@@ -77,10 +82,11 @@ export class FilesPanel {
 const baseName = (path) => path.slice(path.lastIndexOf("/") + 1);
 
 /**
- * Leaves out most of a name's leading zeros, which would fill a narrow menu.
+ * In a narrow window, leaves out most of a name's leading zeros, which would fill the menu.
  * @param {string} path
  */
-const shortName = (path) => path.replace(/(^|\/)0{4,}(?=\d{3,}\.\w+$)/, "$10…");
+const shortName = (path) => globalThis.innerWidth >= WIDE ? path
+  : path.replace(/(^|\/)0{4,}(?=\d{3,}\.\w+$)/, "$10…");
 
 /** @param {RunFile} file */
 const hasBatches = ({ name, bytes }) => /^\d{20}\.log$/.test(baseName(name)) && bytes.length > 0;
@@ -89,7 +95,7 @@ const hasBatches = ({ name, bytes }) => /^\d{20}\.log$/.test(baseName(name)) && 
  * Returns the largest of the segments that end a directory, since recovery checks those.
  * @param {readonly RunFile[]} files
  */
-function firstToShow(files) {
+function largestLastSegment(files) {
   const segments = files.filter(hasBatches).sort((a, b) => a.name < b.name ? -1 : 1);
   const lastByDirectory = new Map(segments.map((file) =>
     [file.name.slice(0, -baseName(file.name).length), file]));

@@ -62,7 +62,7 @@ func isCalledBySequences(all []*record) bool {
 // namesBesideSequences is names for a sentence that also gives the records' sequence numbers.
 func (w wording) namesBesideSequences(all []*record) string {
 	if isCalledBySequences(all) {
-		return w.say("the batch", "batch นี้")
+		return w.say("the batch", "batch")
 	}
 	return w.names(all)
 }
