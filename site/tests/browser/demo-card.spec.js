@@ -46,6 +46,18 @@ test("the header starts with Demos", async ({ page, site }) => {
   await expect(page.locator(".course-menu a").first()).toHaveText("Demos");
 });
 
+test("the header fits a window of any width, in both languages", async ({ page, site }) => {
+  for (const { path } of Object.values(languages)) {
+    await page.goto(`${site.url}${path}03-produce.html`);
+    for (let width = 736; width <= 1280; width += 32) {
+      await page.setViewportSize({ width, height: 700 });
+      const right = await page.locator(".lang-switch")
+        .evaluate((link) => link.getBoundingClientRect().right);
+      expect.soft(right, `${path} at ${width} px`).toBeLessThanOrEqual(width - 8);
+    }
+  }
+});
+
 test("Watch plays one section above its lines, and Run changes no tab @smoke @firefox",
   async ({ page, site }) => {
     const demo = await open({ page, site }, "en", "produce");
@@ -198,4 +210,25 @@ test("the line's verdict goes with the card's", async ({ page, site }) => {
   await demo.flag("--seq").fill("2..3");
   await demo.run.click();
   await says("own");
+});
+
+test("on a phone, Watch and Files are whole, and a slide has no Hide", async ({ page, site }) => {
+  await page.setViewportSize(WINDOWS.phone);
+  const { press, demo } = await openStrip({ page, site }, "en/recovery.html", "en");
+  const { element } = demo;
+  const hiddenHeight = () => element.getByRole("tabpanel")
+    .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
+  await press.click();
+  await demo.tab("files").click();
+  await expect(element.getByRole("combobox")).toHaveValue("produce/00000000000000000000.log");
+  await expect(element.getByRole("slider")).toBeInViewport();
+  expect(await hiddenHeight()).toBe(0);
+  await demo.tab("watch").click();
+  await expect(playgroundOf(element).sentence).toBeInViewport({ ratio: 0.99 });
+  expect(await hiddenHeight()).toBe(0);
+
+  await playgroundOf(element).choose("player.full-screen");
+  await expect(element).toHaveAttribute("present");
+  await expect(element.getByRole("button", { name: text("en", "demo.strip.hide") })).toBeHidden();
+  expect((await element.locator(".frame").boundingBox()).height).toBe(WINDOWS.phone.height);
 });

@@ -216,6 +216,27 @@ test("it runs from a disk @smoke", async ({ page }) => {
   await expect(status).toHaveText(pattern("th", "quote.same"));
 });
 
+test("Files shows what the reader's own command wrote, in memory @smoke", async ({
+  page, site, write,
+}) => {
+  const seen = await watch(page, site.url);
+  await write({ tags: quote(RESEND, `run="${COMMAND} --dir data"`) }, { policy: STRICTEST });
+  const { host, run, output, files, command } = quoteOn(page);
+  const panel = host.getByRole("tabpanel");
+  await run.click();
+  await files.click();
+  await expect(panel).toContainText(text("en", "files.intact", { size: 2039 }));
+  await output.click();
+  await command.fill("klog produce-demo --batches 1");
+  await expect(files).toHaveCount(0);
+  await command.press("Enter");
+  await files.click();
+  await expect(panel).toContainText(text("en", "files.intact", { size: 213 + 3 * 137 }));
+  await host.getByRole("slider").press("ArrowLeft");
+  await expect(panel).toContainText(text("en", "files.keeps", { kept: 487, dropped: 136 }));
+  expect(seen).toEqual([]);
+});
+
 const LOOKS = [["th", 320, "dark"], ["en", 320, "light"], ["en", 354, "light"],
   ["en", 900, "dark"]];
 for (const [lang, width, theme] of LOOKS) {

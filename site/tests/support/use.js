@@ -21,7 +21,7 @@ async function forEach(all, act) {
 }
 
 /**
- * Runs each demo of the page, and expects the verdict "identical".
+ * Runs each demo of the page, expects the verdict "identical", and opens one demo's tabs.
  * @param {Page} page
  * @param {Lang} lang
  */
@@ -34,6 +34,21 @@ export async function runDemos(page, lang) {
     await run.click();
     await expect(status).toHaveText(identical(lang));
   });
+  const whole = page.locator("klog-demo:not([section])").first();
+  if (await whole.count() > 0) await openTabs(demoOf(whole, lang), lang);
+}
+
+/**
+ * Opens a demo's Watch and Files, whose code comes later than its output.
+ * @param {ReturnType<typeof demoOf>} demo
+ * @param {Lang} lang
+ */
+async function openTabs({ element, tab }, lang) {
+  await tab("watch").click();
+  await expect(element.locator("[part=picture] svg").first()).toBeVisible();
+  await tab("files").click();
+  await expect(element.getByRole("tabpanel")).toContainText(pattern(lang, "files.intact"));
+  await tab("output").click();
 }
 
 /**

@@ -40,7 +40,7 @@ const SHARED = ["embed/component.js", "embed/fallback.js", "ui/controls.js", "ui
   "ui/player"];
 /** The sources that draw each element. */
 const VIEWS = {
-  KlogDemo: { shared: SHARED, own: ["ui/demo"] },
+  KlogDemo: { shared: [...SHARED, "embed/demo-card.js"], own: ["ui/demo"] },
   KlogPlayground: { shared: SHARED, own: ["ui/playground", "ui/incident", "ui/sweeps", "ui/guide",
     "ui/source", "ui/editor.js", "ui/lesson-report.js"] },
   KlogQuote: { shared: ["ui/controls.js", "ui/player"],
@@ -99,8 +99,7 @@ for (const [prefix, { shared, own: views }] of Object.entries(VIEWS)) {
 
   test(`${tag}: parts and slots are those of its views`, () => {
     const source = sourceOf(...shared, ...views);
-    const parts = matches(source, /[{,]\s+"?part"?: "([\w-]+)"/g)
-      .filter((name) => name !== "flags" || prefix === "KlogDemo");
+    const parts = matches(source, /[{,]\s+"?part"?: "([\w-]+)"/g);
     assert.deepEqual(namesOf(element.cssParts), parts);
     const slotName =
       /(?:slotted\((?:element, |parent, |node, )?|lines\(|slot === |"slot", \{ name: )"(\w+)"/g;

@@ -24,8 +24,8 @@ const textOf = ({ bytes }) => Buffer.from(bytes).toString();
 test("before a run, the golden text of the language is shown unmarked", () => {
   const output = compareOutput(demo, "th", null);
   assert.equal(textOf(output), demo.text.th);
-  assert.deepEqual(output.sections[1].lines,
-    [{ id: "title", text: "== b ==", state: "" }, { id: "result", text: "ผ่าน", state: "" }]);
+  assert.deepEqual(output.sections[1].lines, [{ id: "title", text: "== b ==", state: "", index: 3 },
+    { id: "result", text: "ผ่าน", state: "", index: 4 }]);
   assert.equal(output.difference, null);
 });
 
