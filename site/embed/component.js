@@ -114,6 +114,7 @@ export class Component {
       this.invalidate();
       const old = this.session;
       Object.assign(this, { identity, lang, view: null, others: [], isReady: false });
+      this.card?.show(null);
       this.session = getSession(host.base, host.workerUrl);
       if (old !== this.session) old?.leave(this);
     }

@@ -102,6 +102,17 @@ test("Watch follows the flags, and the result has no story or files", async ({ p
   await expect(element.locator("[part=picture]")).toHaveCount(0);
 });
 
+test("a link to a section leads to its card, whichever tab is open", async ({ page, site }) => {
+  const { element, tab, status } = (await openChapter({ page, site }, "en")).section("acks");
+  await tab("watch").click();
+  await expect(status).toHaveText(identical("en"));
+  await page.evaluate(() => {
+    scrollTo(0, 0);
+    location.hash = "produce-acks";
+  });
+  await expect(element.locator("[part=picture]")).toBeInViewport();
+});
+
 test("a section in which nothing moves has no Watch", async ({ page, site }) => {
   const { element } = (await openChapter({ page, site }, "en")).section("frame");
   await expect(element.getByRole("tab")).toHaveText(["Output", "Files"]);

@@ -16,7 +16,7 @@ import { flagsOf } from "./command.js";
 import { FilesTab } from "./files-tab.js";
 import { flagView } from "./flags.js";
 import { OutputPanel } from "./output-panel.js";
-import { linesView } from "./output.js";
+import { anchorView, linesView } from "./output.js";
 import { compareOutput } from "./verdict.js";
 import { Watch } from "./watch.js";
 
@@ -247,7 +247,8 @@ export class Demo {
     if (tab === "output") return output && this.outputView(output);
     if (tab === "watch" && host.present) return this.slideView();
     if (!shown || !output) return h("p", { class: "note demo-note" }, t(`demo.awaits.${tab}`));
-    return [tab === "watch" ? this.watchView(output) : shown.files.view(),
+    return [output.sections.map(anchorView),
+      tab === "watch" ? this.watchView(output) : shown.files.view(),
       h("pre", { class: "paper", translate: "no" }, new TextDecoder().decode(output.bytes))];
   }
 

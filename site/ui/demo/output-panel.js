@@ -3,7 +3,7 @@
 import { CODE, Disclosure, button, scroller, toggle } from "../controls.js";
 import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
-import { hexDump, sectionsView } from "./output.js";
+import { anchorView, hexDump, sectionsView } from "./output.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Lang, Translate } from "../types.js" */
@@ -42,6 +42,7 @@ export class OutputPanel {
     return [
       h("div", { "class": "demo-scroll", "role": "group", "tabindex": 0,
         "aria-label": t("demo.output") },
+      this.isExact && output.sections.map(anchorView),
       output.difference && differenceView(t, output.difference), note,
       h("div", { part: "output", class: "output", lang, translate: "no", key: runs }, text),
       h("div", { class: "extras" }, this.hexPanel.render(t("demo.bytes"), hex, { part: "bytes" }),

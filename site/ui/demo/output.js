@@ -92,6 +92,13 @@ export function linesView(t, { id, lines: [, ...body] }, lang) {
 }
 
 /**
+ * The slot lets a page put a link target at a section. A view without sections draws these too, so
+ * that such a link still leads to the card.
+ * @param {{ id: string }} section
+ */
+export const anchorView = ({ id }) => h("slot", { name: id, class: "anchor" });
+
+/**
  * @param {Translate} t
  * @param {Section[]} sections
  * @param {string} lang of the page
@@ -99,8 +106,7 @@ export function linesView(t, { id, lines: [, ...body] }, lang) {
  */
 export const sectionsView = (t, sections, lang, tool) => sections.map((section) => {
   const { id, lines: [title] } = section;
-  // The slot lets a page put a link target at the section.
-  return h("div", { "class": "section", "data-section": id }, h("slot", { name: id }),
+  return h("div", { "class": "section", "data-section": id }, anchorView(section),
     title && h("div", { class: "section-title" }, lineView(title, labeller(t, lang)),
       title.state !== "removed" && tool(id, title.text.replace(/^== | ==$/g, ""))),
     linesView(t, section, lang));
