@@ -60,9 +60,15 @@ func TestClientDataHasFlagsWithExactBoundsAndNoPageMessages_CI(t *testing.T) {
 		t.Fatal(err)
 	}
 	wants(t, string(dedup), `{"text":{"en":"==`, `"th":"==`, `"sections":[{"id":"`, `"lines":"title `,
-		`"hasEvents":false},{"id":"window"`, `"hasEvents":true`,
-		`"flags":[{"name":"pid","json":"pid","kind":"int","golden":"1000","digits":true,"min":"0",`+
+		`},{"id":"window"`,
+		`"flags":[{"name":"pid","json":"pid","kind":"int","digits":true,"min":"0",`+
 			`"max":"9223372036854775806"}`)
+	specs, err := json.Marshal(client.Demos)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wants(t, string(specs), `{"json":"pid","isBool":false,"golden":"1000"}`,
+		`"pictures":["window","resend",`)
 	for _, l := range langs {
 		for key, want := range map[string]bool{"flag.pid": true, "picture.ui.step": true,
 			"http.done": true, "page.skip": false} {

@@ -31,8 +31,7 @@ func TestDemosContainTheGoldenTextOfThePagesLanguage_CI(t *testing.T) {
 		}
 		flag := map[string]string{"en": " --lang en"}[l.code]
 		command := linebreak.Command("--pid 1000 --seq 7..9 --resend --now-ms 1700000000000" + flag)
-		wants(t, page, `<klog-demo demo="dedup" preview `, "</klog-demo>", `<details class="native">`,
-			string(command)+"</code>")
+		wants(t, page, `<klog-demo demo="dedup" preview>`, string(command)+"</code>", "</klog-demo>")
 	}
 }
 
