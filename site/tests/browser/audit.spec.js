@@ -271,7 +271,7 @@ for (const [lang, width, colorScheme] of [["th", 320, "dark"], ["en", 1366, "lig
     await button("audit.edit").click();
     await button("audit.change").click();
     expect(await faults()).toEqual([]);
-    for (const wider of [640, 896, 1000]) { // where the header gains a part
+    for (const wider of [640, 960, 1000]) { // where the header gains a part
       await resize(page, { width: wider, height: 800 });
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(wider);
     }

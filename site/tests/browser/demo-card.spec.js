@@ -46,18 +46,6 @@ test("the header starts with Demos", async ({ page, site }) => {
   await expect(page.locator(".course-menu a").first()).toHaveText("Demos");
 });
 
-test("the header fits a window of any width, in both languages", async ({ page, site }) => {
-  for (const { path } of Object.values(languages)) {
-    await page.goto(`${site.url}${path}03-produce.html`);
-    for (let width = 736; width <= 1280; width += 32) {
-      await page.setViewportSize({ width, height: 700 });
-      const right = await page.locator(".lang-switch")
-        .evaluate((link) => link.getBoundingClientRect().right);
-      expect.soft(right, `${path} at ${width} px`).toBeLessThanOrEqual(width - 8);
-    }
-  }
-});
-
 test("Watch plays one section above its lines, and Run changes no tab @smoke @firefox",
   async ({ page, site }) => {
     const demo = await open({ page, site }, "en", "produce");

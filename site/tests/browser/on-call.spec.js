@@ -129,12 +129,12 @@ test("paper has the evidence, and no hint or cause", async ({ page, site }) => {
 test("the header fits at the narrowest width of each of its layouts", async ({ page, site }) => {
   for (const path of ["on-call.html", "en/on-call.html"]) {
     await page.goto(site.url + path);
-    for (const width of [320, 640, 752, 896, 1000, 1120]) {
+    for (const width of [320, 640, 736, 960, 1000, 1120]) {
       await page.setViewportSize({ width, height: 640 });
       const last = await page.getByRole("banner").getByRole("link").last().boundingBox();
       expect(last.x + last.width, `${path} at ${width} px`).toBeLessThan(width);
       const search = await page.getByRole("banner").locator("input").boundingBox();
-      expect(search.width, `${path} at ${width} px`).toBeGreaterThanOrEqual(width < 896 ? 44 : 180);
+      expect(search.width, `${path} at ${width} px`).toBeGreaterThanOrEqual(width < 960 ? 44 : 180);
     }
   }
 });
