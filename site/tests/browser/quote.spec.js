@@ -237,8 +237,8 @@ test("Files shows what the reader's own command wrote, in memory @smoke", async 
   expect(seen).toEqual([]);
 });
 
-const LOOKS = [["th", 320, "dark"], ["en", 320, "light"], ["en", 354, "light"],
-  ["en", 900, "dark"]];
+const LOOKS = [["th", 320, "dark"], ["en", 320, "light"], ["en", 344, "light"],
+  ["en", 354, "light"], ["en", 900, "dark"]];
 for (const [lang, width, theme] of LOOKS) {
   test(`the bar keeps its height, and is accessible (${lang}, ${width} px, ${theme})`, async ({
     page, write,

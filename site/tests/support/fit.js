@@ -68,7 +68,6 @@ export function misfits() {
       if (overflowX === "auto" || overflowX === "scroll") {
         if (at.scrollWidth <= at.clientWidth) {
           if (at.scrollHeight <= at.clientHeight) continue;
-          if (at.matches("[tabindex='0']")) return ""; // the arrow keys scroll it
           if (at.querySelector("button, a[href]")) return ""; // the focus scrolls a list of them
         }
         // The caret of a text area scrolls the box around it.
