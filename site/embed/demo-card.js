@@ -3,8 +3,8 @@
 
 import { specOf } from "../runtime/demos.js";
 import { CODE, button, stopButton } from "../ui/controls.js";
-import barStyles from "../ui/css/verdict-bar.css";
 import cardStyles from "../ui/css/demo-card.css";
+import barStyles from "../ui/css/verdict-bar.css";
 import { commandParts, flagsOf } from "../ui/demo/command.js";
 import { h } from "../ui/dom.js";
 import { translator } from "../ui/i18n.js";

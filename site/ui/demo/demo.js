@@ -162,7 +162,7 @@ export class Demo {
     delete thai.files;
     const th = compareOutput(data, "th", section, thai);
     const own = compareOutput(data, lang, section, translated);
-    if (!own.difference && th.difference) this.outputPanel.lang = "th";
+    if (!own.difference && th.difference) this.outputPanel.showLanguage("th");
 
     /** @type {Run} */
     const run = this.shown = {

@@ -25,6 +25,12 @@ export class OutputPanel {
     this.hexPanel = new Disclosure(update);
   }
 
+  /** @param {Lang} lang */
+  showLanguage(lang) {
+    this.lang = lang;
+    this.update();
+  }
+
   /**
    * @param {Output} output
    * @param {object} parts
@@ -54,15 +60,15 @@ export class OutputPanel {
   /** @private Chooses the output's language, and whether it is shown as exact text. */
   choicesView() {
     const { t, pageLang } = this;
-    const change = (/** @type {Partial<OutputPanel>} */ values) => {
-      Object.assign(this, values);
+    const setExact = (/** @type {boolean} */ isExact) => {
+      this.isExact = isExact;
       this.update();
     };
-    const languageView = (/** @type {Lang} */ lang) =>
-      button(t(`demo.tab.${lang}`), () => change({ lang }), { "aria-pressed": lang === this.lang });
+    const languageView = (/** @type {Lang} */ lang) => button(t(`demo.tab.${lang}`),
+      () => this.showLanguage(lang), { "aria-pressed": lang === this.lang });
     return h("div", { class: "output-choices" },
       pageLang !== "th" && h("div", { "role": "group", "aria-label": t("demo.language") },
         languageView(pageLang), languageView("th")),
-      toggle(t("demo.exact"), this.isExact, (isExact) => change({ isExact })));
+      toggle(t("demo.exact"), this.isExact, setExact));
   }
 }
