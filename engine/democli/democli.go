@@ -33,7 +33,11 @@ func Parse(args []string) (Command, error) {
 	name := args[0]
 	spec, ok := demo.SpecOf(name)
 	if !ok || !slices.Contains(spec.Commands, name) {
-		return Command{}, errors.New(option.Quote(name) + " is not a demo: use " + commandNames())
+		advice := "use " + commandNames()
+		if name != "play" {
+			advice += ", or play for a scenario"
+		}
+		return Command{}, errors.New(option.Quote(name) + " is not a demo: " + advice)
 	}
 	c := Command{syntax: cliargs.Demo(spec, demo.Specs())}
 	var err error

@@ -72,6 +72,7 @@ func TestNothingFallsBackToADefault(t *testing.T) {
 	for line, want := range map[string]string{
 		"":                                "missing command: use produce-demo",
 		"play a.klog":                     `"play" is not a demo`,
+		"paly":                            "or play for a scenario",
 		"dedup":                           `"dedup" is not a demo`,
 		"idem-demo --resnd":               "resnd",
 		"idem-demo --acks 1":              "acks",

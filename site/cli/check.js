@@ -44,7 +44,7 @@ MDX, HTML or JSX each <klog-quote>, <klog-playground>, <klog-demo> and fenced kl
 may be folders.
 
   --strict        fail on a warning too
-  --update        correct the numbers in stale quotes, and fill empty ones with the output
+  --update        correct the numbers in stale quotes, and fill in missing output
   --root DIR      the folder that is served at the base URL, for a src, expected or poster that
                   begins with /
   --base-url URL  where the site is served, such as /course/ (default /)

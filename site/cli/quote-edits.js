@@ -1,5 +1,6 @@
-// The two things that --update writes into a page: new numbers, and the lines of an empty block.
+// What --update writes into a page: new numbers, and the lines that a command lacks.
 
+import { showInvisibles } from "../ui/compare.js";
 import { NUMBER } from "../ui/quote/match.js";
 import { isBlank } from "./lines.js";
 
@@ -7,6 +8,8 @@ import { isBlank } from "./lines.js";
 /** @import { Page } from "./check.js" */
 /** @import { Edit } from "./rewrite.js" */
 /** @import { CodeBlock } from "./structure.js" */
+
+/** @typedef {Edit & { summary: string }} QuoteEdit with the words in which --update lists it */
 
 /** What may change in a line. The digits of a character reference, such as &#3588;, may not. */
 const FIELD = new RegExp(`(?<reference>&#?\\w+;)| *${NUMBER.source}| +`, "g");
@@ -18,32 +21,67 @@ const fieldsOf = (line) =>
 /**
  * Returns the edit that gives a stale line the numbers and the alignment of the printed one. It
  * returns null if that would not be the whole remedy, or if markup is in the way.
- * @type {(page: Page, block: CodeBlock, mismatch: Mismatch) => Edit | null}
+ * @type {(page: Page, block: CodeBlock, mismatch: Mismatch, command: string) =>
+ *   QuoteEdit | null}
  */
-export function numberEdit({ text }, block, { kind, slip, line, quoted, printed }) {
+export function numberEdit({ text }, block, { kind, slip, line, quoted, printed }, command) {
   const written = block.lines[line - 1];
   if (kind !== "changed" || slip || printed === null || !block.isPlain || !written) return null;
   const { start, end } = written;
   const source = text.slice(start, end);
   if (String(fieldsOf(source)) !== String(fieldsOf(quoted))) return null;
   const fields = fieldsOf(printed);
-  return { start, end,
+  const summary = `updated from ${command}\n  was: ${showInvisibles(quoted)}\n` +
+    `  now: ${showInvisibles(printed)}`;
+  return { start, end, summary,
     text: source.replace(FIELD, (field, reference) => reference ?? fields.shift() ?? field) };
 }
 
 /**
  * Returns the edit that puts an output into a block that has nothing, or only its command. It
  * returns null if lines cannot be added there.
- * @type {(page: Page, block: CodeBlock, output: string[]) => Edit | null}
+ * @type {(page: Page, block: CodeBlock, command: string, output: string[]) => QuoteEdit | null}
  */
-export function fillEdit({ text }, { kind, lines, opening }, output) {
+export function fillEdit(page, block, command, output) {
+  const { lines, opening } = block;
   if (!opening) return null;
-  const command = lines.findLast((line) => !isBlank(line));
-  const start = command?.end ?? opening.end;
-  const written = (kind === "pre" ? output.map(htmlEncoder(text)) : output)
-    .map((line) => line === "" ? opening.margin.trimEnd() : opening.margin + line);
-  return { start, end: Math.max(start, lines.at(-1)?.end ?? start),
-    text: (command ? "\n" : opening.separator) + written.join("\n") };
+  const prompt = lines.findLast((line) => !isBlank(line));
+  const start = prompt?.end ?? opening.end;
+  return { start, end: Math.max(start, lines.at(-1)?.end ?? start), summary: filledWith(command),
+    text: (prompt ? "\n" : opening.separator) + writtenIn(page, block, output) };
+}
+
+/**
+ * Returns the edit that puts what a scenario's command prints under its line, or null if lines
+ * cannot be added to the block.
+ * @param {Page} page
+ * @param {CodeBlock} block
+ * @param {number} line counted from 1
+ * @param {string} command
+ * @param {string[]} output
+ * @returns {QuoteEdit | null}
+ */
+export function linesEdit(page, block, line, command, output) {
+  const written = block.lines[line - 1];
+  if (!block.opening || !written) return null;
+  // A highlighter's marker may follow the command. In a <pre>, so may the closing tag.
+  const rest = block.kind === "pre" ? "" : /^.*/.exec(page.text.slice(written.end))?.[0] ?? "";
+  const end = written.end + rest.length;
+  return { start: end, end, summary: filledWith(command),
+    text: `\n${writtenIn(page, block, output)}` };
+}
+
+/** @param {string} command */
+const filledWith = (command) => `filled with the output of ${command}`;
+
+/**
+ * Returns lines as a block's source has them.
+ * @type {(page: Page, block: CodeBlock, lines: string[]) => string}
+ */
+function writtenIn({ text }, { kind, opening }, lines) {
+  const margin = opening?.margin ?? "";
+  return (kind === "pre" ? lines.map(htmlEncoder(text)) : lines)
+    .map((line) => line === "" ? margin.trimEnd() : margin + line).join("\n");
 }
 
 /**

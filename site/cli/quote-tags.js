@@ -1,7 +1,7 @@
 // Reads each <klog-quote> of a page: its tag, its block and its command.
 
 import { translator } from "../ui/i18n.js";
-import { readSource } from "../ui/quote/source.js";
+import { isOfScenario, readSource } from "../ui/quote/source.js";
 import { whyUnknown } from "./elements.js";
 import { contains } from "./lines.js";
 import { OPENING_TAG } from "./markdown.js";
@@ -76,13 +76,17 @@ function readQuote(blocks, tag, previous) {
     unread ||= block ? block.unread : FROM_TEMPLATE;
     return block ? textOf(block) : "";
   };
-  const inherited = () => {
+  const readPrevious = () => {
     if (previous?.isCommandKnown === false) {
       unread ||= "a template has the previous quote's command: check the built page";
     }
-    return unread ? [] : previous?.source.commands ?? [];
+    if (previous?.unread && isOfScenario(previous.source)) {
+      unread ||= "it continues a quote that is not checked";
+    }
+    return unread ? undefined : previous?.source;
   };
-  const source = readSource(t, computed ? null : tag.props.run ?? null, readBlock, inherited);
+  const { run = null, setup = null } = computed ? {} : tag.props;
+  const source = readSource(t, { run, setup }, readBlock, readPrevious);
   return { source, block, unread, isCommandKnown: !unread || source.commands.length > 0 };
 }
 

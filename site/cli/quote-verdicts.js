@@ -1,4 +1,4 @@
-// Judges the quotes of a page with the element's own code, and decides which --update may rewrite.
+// Judges a demo's quotes with the element's own code, and decides which --update may rewrite.
 
 import { isKlogError } from "../runtime/error.js";
 import { translator } from "../ui/i18n.js";
@@ -8,18 +8,25 @@ import { fillEdit, numberEdit } from "./quote-edits.js";
 
 /** @import { Run } from "../ui/quote/command.js" */
 /** @import { Mismatch } from "../ui/quote/match.js" */
-/** @import { Piece } from "../ui/quote/source.js" */
+/** @import { Piece } from "../ui/quote/pieces.js" */
 /** @import { Context, Page } from "./check.js" */
+/** @import { Pitfall } from "./pitfalls.js" */
+/** @import { QuoteEdit } from "./quote-edits.js" */
 /** @import { PageQuote } from "./quote-tags.js" */
-/** @import { Edit } from "./rewrite.js" */
 
 /**
  * @typedef {object} Verdict
- * @property {string} error the author's mistake, which leaves nothing to compare; or ""
+ * @property {Pitfall[]} errors the author's mistakes, which leave nothing to compare
+ * @property {Pitfall[]} warnings
+ * @property {Pitfall[]} notes
  * @property {Mismatch[]} mismatches
- * @property {string} trueWith says how another command would make a stale quote true; or ""
- * @property {Edit[]} edits what --update writes. There are none if it must leave the quote alone
+ * @property {string} advice says why a stale quote may have the wrong command; or ""
+ * @property {QuoteEdit[]} edits what --update writes. There are none if it must leave the quote
  */
+
+/** @returns {Verdict} */
+export const emptyVerdict = () =>
+  ({ errors: [], warnings: [], notes: [], mismatches: [], advice: "", edits: [] });
 
 const LANGUAGES = ["th", "en"];
 
@@ -63,10 +70,11 @@ export async function runValid(context, lines) {
  * @param {Map<string, Run>} pageRuns those of all the page's commands
  * @returns {Promise<Verdict>}
  */
-export async function judgeQuote(context, page, { source, block, isTagSound }, pageRuns) {
-  /** @type {Verdict} */
-  const verdict = { error: "", mismatches: [], trueWith: "", edits: [] };
+export async function judgeDemo(context, page, { tag, source, block, isTagSound }, pageRuns) {
+  const verdict = emptyVerdict();
   const { commands, pieces, error, isEmpty, isInherited } = source;
+  const command = oneLine(commands[0] ?? "");
+  const errorsOf = (/** @type {Error} */ { message }) => [{ offset: tag.start, message }];
   let run;
   try {
     if (!block || error && !isEmpty) throw error;
@@ -74,23 +82,23 @@ export async function judgeQuote(context, page, { source, block, isTagSound }, p
     run = await runOnce(context, commands[0] ?? "");
   } catch (thrown) {
     if (!isKlogError(thrown)) throw thrown;
-    return { ...verdict, error: /** @type {Error} */ (thrown).message };
+    return { ...verdict, errors: errorsOf(thrown) };
   }
   if (error) {
-    const edit = isTagSound && fillEdit(page, block, run.lines);
-    return { ...verdict, error: error.message, edits: edit ? [edit] : [] };
+    const edit = isTagSound && fillEdit(page, block, command, run.lines);
+    return { ...verdict, errors: errorsOf(error), edits: edit ? [edit] : [] };
   }
 
   const { mismatches } = matchQuote(pieces, run.lines);
   if (mismatches.length === 0) return verdict;
   const flags = trueFor(pieces, await variantsOf(context, run))?.slice(run.command.length + 1);
   const other = trueFor(pieces, pageRuns);
-  const edits = mismatches.flatMap((mismatch) => numberEdit(page, block, mismatch) ?? []);
+  const edits = mismatches.flatMap((mismatch) => numberEdit(page, block, mismatch, command) ?? []);
   // An author who names a command has chosen it, even if the quote is true for another.
   const isSafe = isTagSound && !flags && !(other && isInherited);
   const trueWith = flags ? `The quote is true with ${flags}.`
     : other && `The quote is true for another command of this page: ${oneLine(other)}`;
-  return { ...verdict, mismatches, trueWith: trueWith ?? "",
+  return { ...verdict, mismatches, advice: trueWith ?? "",
     edits: isSafe && edits.length === mismatches.length ? edits : [] };
 }
 

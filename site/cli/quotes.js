@@ -2,11 +2,14 @@
 
 import { showInvisibles } from "../ui/compare.js";
 import { translator } from "../ui/i18n.js";
+import { isOfScenario } from "../ui/quote/source.js";
+import { isCutShort } from "../ui/quote/transcript.js";
 import { mismatchNote } from "../ui/quote/verdict.js";
 import { lineAt } from "./page.js";
 import { QuoteBlocks } from "./quote-blocks.js";
 import { readQuotes } from "./quote-tags.js";
-import { judgeQuote, runValid } from "./quote-verdicts.js";
+import { judgeDemo, runValid } from "./quote-verdicts.js";
+import { judgeScenario, playScenarios } from "./scenario-verdicts.js";
 import { untaggedBlocks } from "./untagged-blocks.js";
 
 /** @import { Context, Page } from "./check.js" */
@@ -29,7 +32,7 @@ export async function checkQuotes(context, page, lessons) {
   const { report } = context;
   const at = (/** @type {number} */ offset) =>
     ({ file: page.file, line: lineAt(page.text, offset) });
-  const { blocks, quotes, runs, verdicts } = await judgePage(context, page, lessons);
+  const { quotes, untagged, verdicts } = await judgePage(context, page, lessons);
   for (const quote of quotes) {
     const { tag, tagErrors, block, unread } = quote;
     for (const { offset, message } of tagErrors) report.error(at(offset), message);
@@ -39,18 +42,17 @@ export async function checkQuotes(context, page, lessons) {
       continue;
     }
     report.checked.quote++;
-    const { error, mismatches: [first], edits } = verdict;
-    if (error) {
-      const canFill = edits.length > 0 && !context.updates;
-      report.error(at(tag.start), canFill ? `${error}: check with --update to fill it` : error);
-    } else if (first) {
+    const { errors, warnings, notes, mismatches: [first], edits } = verdict;
+    const remedy = edits.length > 0 && !context.updates ? ": check with --update to fill it" : "";
+    for (const { offset, message } of errors) report.error(at(offset), message + remedy);
+    for (const { offset, message } of warnings) report.warn(at(offset), message);
+    for (const { offset, message } of notes) report.note(at(offset), message);
+    if (first) {
       const line = block?.lines[first.line - 1] ?? tag;
       report.error(at(line.start), staleMessage(context, verdict));
     }
   }
-  for (const { offset, message } of await untaggedBlocks(context, lessons, blocks, quotes, runs)) {
-    report.warn(at(offset), message);
-  }
+  for (const { offset, message } of untagged) report.warn(at(offset), message);
 }
 
 /**
@@ -62,23 +64,36 @@ export async function checkQuotes(context, page, lessons) {
 export async function judgePage(context, page, lessons) {
   const blocks = new QuoteBlocks(page, lessons);
   const quotes = readQuotes(page, lessons, blocks);
-  const runs = await runValid(context, quotes.flatMap(({ source }) => source.commands));
+  const ofDemos = quotes.filter(({ source }) => !isOfScenario(source));
+  const runs = await runValid(context, ofDemos.flatMap(({ source }) => source.commands));
+  const scenarios = await playScenarios(context, quotes);
+  const untagged = await untaggedBlocks(context, { lessons, blocks, quotes, runs, scenarios });
   /** @type {Map<PageQuote, Verdict>} */
   const verdicts = new Map();
-  for (const quote of quotes) {
-    if (!quote.unread) verdicts.set(quote, await judgeQuote(context, page, quote, runs));
+  for (const quote of ofDemos) {
+    if (!quote.unread) verdicts.set(quote, await judgeDemo(context, page, quote, runs));
   }
-  return { blocks, quotes, runs, verdicts };
+  const skipped = untagged.filter(({ hasCommands }) => hasCommands).map(({ offset }) => offset);
+  for (const scenario of scenarios) {
+    for (const [quote, verdict] of await judgeScenario(context, page, scenario, skipped)) {
+      verdicts.set(quote, verdict);
+    }
+  }
+  return { quotes, untagged, verdicts };
 }
 
 /** @type {(context: Context, verdict: Verdict) => string} */
-function staleMessage({ updates }, { mismatches, trueWith, edits }) {
+function staleMessage({ updates }, { mismatches, advice, edits }) {
+  const canUpdate = edits.length > 0 && !updates;
+  if (canUpdate && mismatches.every(({ kind }) => kind === "no-lines")) {
+    return "this command has no output under it: check with --update to fill it in";
+  }
   const details = mismatches.flatMap((mismatch) => {
     const { quoted, printed } = mismatch;
-    return [`quoted:  ${showInvisibles(quoted)}`,
+    return [isCutShort(mismatch) ? "" : `quoted:  ${showInvisibles(quoted)}`,
       printed === null ? "" : `printed: ${showInvisibles(printed)}`, mismatchNote(t, mismatch)];
   });
-  const remedy = edits.length > 0 && !updates ? "correct it, or check with --update"
+  const remedy = canUpdate ? "correct it, or check with --update"
     : "correct it or its command by hand";
-  return [`the quote is stale: ${remedy}`, ...details, trueWith].filter(Boolean).join("\n  ");
+  return [`the quote is stale: ${remedy}`, ...details, advice].filter(Boolean).join("\n  ");
 }

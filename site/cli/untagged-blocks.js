@@ -1,9 +1,12 @@
-// Finds the code blocks that show a demo's output, but that no working <klog-quote> checks.
+// Finds the code blocks that show the engine's output, but that no working <klog-quote> checks.
 
+import { callOutline } from "../runtime/calls.js";
 import { isKlogError } from "../runtime/error.js";
 import { translator } from "../ui/i18n.js";
 import { placesOf } from "../ui/quote/match.js";
+import { hasText } from "../ui/quote/pieces.js";
 import { readSource } from "../ui/quote/source.js";
+import { COMMAND_PROMPT } from "../ui/quote/transcript.js";
 import { DEMO_COMMANDS } from "./demo.js";
 import { openingTag } from "./html.js";
 import { contains, isBlank } from "./lines.js";
@@ -18,7 +21,11 @@ import { oneLine, runValid } from "./quote-verdicts.js";
 /** @import { Pitfall } from "./pitfalls.js" */
 /** @import { QuoteBlocks } from "./quote-blocks.js" */
 /** @import { PageQuote } from "./quote-tags.js" */
+/** @import { Scenario } from "./scenario-verdicts.js" */
 /** @import { CodeBlock } from "./structure.js" */
+
+/** @typedef {Map<string, Pick<Run, "lines">>} Outputs by their command */
+/** @typedef {Pitfall & { hasCommands: boolean }} Untagged its commands are those of a scenario */
 
 /** An element with this attribute stands where the tag would, if a block is meant to have none. */
 const IGNORE = "data-klog-ignore";
@@ -31,13 +38,20 @@ const t = translator("en");
 
 /**
  * @param {Context} context
- * @param {Lessons} lessons
- * @param {QuoteBlocks} blocks
- * @param {PageQuote[]} quotes
- * @param {Map<string, Run>} runs those of the page's commands
- * @returns {Promise<Pitfall[]>}
+ * @param {object} page
+ * @param {Lessons} page.lessons
+ * @param {QuoteBlocks} page.blocks
+ * @param {PageQuote[]} page.quotes
+ * @param {Map<string, Run>} page.runs those of its demos' commands
+ * @param {Scenario[]} page.scenarios
+ * @returns {Promise<Untagged[]>}
  */
-export async function untaggedBlocks(context, { elements }, blocks, quotes, runs) {
+export async function untaggedBlocks(context, { lessons, blocks, quotes, runs, scenarios }) {
+  const steps = scenarios.flatMap(({ played }) => played instanceof Error ? [] : played.steps);
+  const transcript = steps.map(({ text }) => text).join("\n").split("\n");
+  /** @type {Outputs} */
+  const outputs = new Map(runs);
+  outputs.set("a scenario", { lines: transcript });
   const all = [...blocks.byPre.values()];
   // A tag that finds no block is reported itself, and was probably meant for the last one.
   const tagged = quotes
@@ -45,12 +59,14 @@ export async function untaggedBlocks(context, { elements }, blocks, quotes, runs
   const ignored = blocks.nodes.filter(({ props }) => IGNORE in props)
     .map((marker) => blockBefore(blocks, marker));
   const isOfLesson = (/** @type {CodeBlock} */ { start }) =>
-    elements.some((element) => contains(element, start));
+    lessons.elements.some((element) => contains(element, start));
   const found = [];
   for (const block of all) {
     if (tagged.includes(block) || ignored.includes(block) || isOfLesson(block)) continue;
-    const pitfall = await tagInBlock(context, block, runs) ?? missingTag(block, runs);
-    if (pitfall) found.push(pitfall);
+    const hasCommands = await showsCommands(context, block.lines);
+    const pitfall = await tagInBlock(context, block, outputs, hasCommands)
+      ?? missingTag(block, outputs, hasCommands && scenarios.length > 0);
+    if (pitfall) found.push({ ...pitfall, hasCommands });
   }
   return found;
 }
@@ -68,9 +84,13 @@ function blockBefore(blocks, marker) {
 /**
  * Finds a tag that stands in a block, under the output that it should check. Such a block begins
  * with output, while an example of a quote begins with markup.
- * @type {(context: Context, block: CodeBlock, runs: Map<string, Run>) => Promise<Pitfall | null>}
+ * @param {Context} context
+ * @param {CodeBlock} block
+ * @param {Outputs} outputs
+ * @param {boolean} hasCommands
+ * @returns {Promise<Pitfall | null>}
  */
-async function tagInBlock(context, { lines }, runs) {
+async function tagInBlock(context, { lines }, outputs, hasCommands) {
   const index = lines.findIndex(({ text }) => TAG.test(text));
   const line = lines[index];
   if (!line) return null;
@@ -78,8 +98,10 @@ async function tagInBlock(context, { lines }, runs) {
   const column = rest.search(TAG);
   const { run } = openingTag(rest, column).props;
   const above = [...lines.slice(0, index), { ...line, text: line.text.slice(0, column).trimEnd() }];
-  const candidates = new Map([...runs, ...await runValid(context, run ? [run] : [])]);
-  if (!showsSession(above) && !commandWithPlace(firstParagraph(above), candidates, 1)) return null;
+  const candidates = new Map([...outputs, ...await runValid(context, run ? [run] : [])]);
+  const isUnderOutput = hasCommands || showsSession(above)
+    || commandWithPlace(firstParagraph(above), candidates, 1);
+  if (!isUnderOutput) return null;
   return { offset: line.start, message: "not checked, because this tag is inside the code block: " +
     "end the block before the tag" };
 }
@@ -91,9 +113,10 @@ function firstParagraph(lines) {
   return end < 0 ? lines : lines.slice(0, end);
 }
 
-/** @type {(block: CodeBlock, runs: Map<string, Run>) => Pitfall | null} */
-function missingTag({ start, lines }, runs) {
-  const command = showsSession(lines) ? "a demo" : commandWithPlace(lines, runs, 2);
+/** @type {(block: CodeBlock, outputs: Outputs, isOfScenario: boolean) => Pitfall | null} */
+function missingTag({ start, lines }, outputs, isOfScenario) {
+  let command = showsSession(lines) ? "a demo" : commandWithPlace(lines, outputs, 2);
+  if (isOfScenario && lines.filter((line) => !isBlank(line)).length > 1) command = "a scenario";
   if (!command) return null;
   return { offset: start,
     message: `this block shows the output of ${oneLine(command)}, but has no tag: ${ADVICE}` };
@@ -109,15 +132,25 @@ function showsSession(lines) {
 }
 
 /**
+ * Reports whether some lines start as a scenario's transcript does, apart from a "$ " line.
+ * @type {(context: Context, lines: Line[]) => Promise<boolean>}
+ */
+async function showsCommands({ engine }, lines) {
+  const first = lines.find(({ text }) => hasText(text) && !text.startsWith("$ "))?.text ?? "";
+  return COMMAND_PROMPT.test(first) && (await callOutline(engine, first)).commands.some(Boolean);
+}
+
+/**
  * Returns a command whose output has a place for each piece of some lines.
  * @param {Line[]} lines
- * @param {Map<string, Run>} runs
+ * @param {Outputs} outputs
  * @param {number} atLeast fewer lines than this prove nothing
  */
-function commandWithPlace(lines, runs, atLeast) {
-  const { pieces } = readSource(t, "", () => textOf({ lines }), () => []);
-  const count = pieces.flatMap((piece) => piece.lines).filter((text) => !isBlank({ text })).length;
+function commandWithPlace(lines, outputs, atLeast) {
+  const attributes = { run: "", setup: null };
+  const { pieces } = readSource(t, attributes, () => textOf({ lines }), () => undefined);
+  const count = pieces.flatMap((piece) => piece.lines).filter(hasText).length;
   if (count < atLeast) return undefined;
-  return [...runs].find(([, run]) =>
-    pieces.every((piece) => placesOf(piece.lines, run.lines).length > 0))?.[0];
+  return [...outputs].find(([, output]) =>
+    pieces.every((piece) => placesOf(piece.lines, output.lines).length > 0))?.[0];
 }

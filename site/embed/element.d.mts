@@ -28,14 +28,17 @@ export interface KlogDemoResult extends DemoResult {
 export interface KlogQuoteResult {
   /**
    * "same" if the output has the quoted lines, "differs" if it does not, and "own" if the reader
-   * has changed the command.
+   * has changed the commands.
    */
   state: "same" | "own" | "differs";
   /** The verdict as displayed to the reader. */
   words: string;
-  /** The command, as the author or the reader wrote it. */
+  /**
+   * A demo's command, or a scenario's commands up to the end of this quote, as the author or the
+   * reader wrote them.
+   */
   command: string;
-  /** All that the command printed. */
+  /** All that the demo printed, or this quote's part of the scenario's transcript. */
   text: string;
   bytes: Uint8Array;
 }
@@ -192,12 +195,15 @@ export class KlogPlaygroundElement extends HTMLElement {
 export interface KlogQuoteElement
   extends Pick<KlogElement, "loading" | "timeout" | "theme" | "base" | "workerUrl" | "stop"> {}
 export class KlogQuoteElement extends HTMLElement {
+  /** A scenario's commands that run before those of the block, one on each line. */
+  setup: string | null;
   /** The verdict that is displayed, or null. */
   readonly result: KlogQuoteResult | null;
   readonly state: KlogQuoteState;
   /**
-   * Runs the command, and judges every quote of it on the page. It never rejects: on an error it
-   * fires klog-error and resolves with null. To change the command, set the run attribute.
+   * Runs the demo or the scenario, and judges every quote of it on the page. It never rejects: on
+   * an error it fires klog-error and resolves with null. To change the command, set the run
+   * attribute.
    */
   run(): Promise<KlogQuoteResult | null>;
   /** Stops the current run, removes the verdict and restores the author's command. */
@@ -242,7 +248,8 @@ type DemoAttributes = CommonAttributes & Pick<KlogDemoElement, "demo" | "section
   & Record<"acks" | "batches" | "pid" | "now-ms", number | string>
   & Record<"truncate-tail" | "resend" | "preview", boolean | "true" | "false">;
 
-type QuoteAttributes = Omit<CommonAttributes, "poster" | "present"> & { run: string };
+type QuoteAttributes = Omit<CommonAttributes, "poster" | "present">
+  & Record<"run" | "setup", string>;
 
 type PlaygroundAttributes = CommonAttributes & Pick<KlogPlaygroundElement, "layout" | "timeline">
   & Record<"script" | "src" | "preset" | "controls" | "views" | "goal" | "expected" | "icons"

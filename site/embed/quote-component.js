@@ -18,7 +18,8 @@ import { Shadow } from "./shadow.js";
 
 /** @import { Caller } from "../runtime/calls.js" */
 /** @import { Engine } from "../runtime/engine.js" */
-/** @import { Quote, SharedRun } from "../ui/quote/quote.js" */
+/** @import { Quote } from "../ui/quote/quote.js" */
+/** @import { PageRun } from "../ui/quote/runs.js" */
 /** @import { Call, Lang, QuoteContext } from "../ui/types.js" */
 /** @import { KlogQuoteElement, KlogQuoteResult } from "./element.mjs" */
 /** @import { QuoteScript } from "./quote-session.js" */
@@ -130,7 +131,10 @@ export class QuoteComponent {
    */
   async startEngine(call) {
     const { host } = this;
-    const engine = await /** @type {QuoteSession} */ (this.session).loadEngine();
+    const session = /** @type {QuoteSession} */ (this.session);
+    const script = await session.loadScript();
+    call.signal.throwIfAborted();
+    const engine = await session.loadEngine(script, this.viewFrom(script).isOfScenario);
     if (engine.rung === null) await engine.start(call);
     call.signal.throwIfAborted();
     const isFirst = this.engine === null;
@@ -166,35 +170,35 @@ export class QuoteComponent {
     const command = this.quote?.ownCommand ?? host.getAttribute("run");
     if (!host.isConnected || !session || !emit(host, "klog-run", { command })) return null;
     this.observer?.disconnect();
-    /** @type {SharedRun | null} */
-    let shared = null;
+    /** @type {PageRun | null} */
+    let run = null;
     const result = await this.settle({ isAnnounced: true }, async (call) => {
       const script = await session.loadScript();
       call.signal.throwIfAborted();
       const quote = this.viewFrom(script);
       const source = quote.read(); // an author's mistake shows without a download
-      const judged = await quote.judge(source, await this.startEngine(call));
+      const finished = await quote.run(source, await this.startEngine(call));
       call.signal.throwIfAborted();
-      shared = judged.shared;
-      return quote.show(judged.verdict);
+      run = finished;
+      return quote.judge(run, source);
     });
-    if (result && shared) await this.share(shared);
+    if (run) await this.share(run);
     return result;
   }
 
   /**
-   * Judges the page's other quotes of the same command.
+   * Judges the page's other quotes of the same command or scenario.
    * @private
-   * @param {SharedRun} shared
+   * @param {PageRun} run
    */
-  async share(shared) {
+  async share(run) {
     const script = /** @type {QuoteScript} */ (this.script);
     const others = script.quotesAround(this.host).flatMap((host) => components.get(host) ?? [])
       .filter((other) => other !== this && other.session === this.session && !other.running);
     await Promise.all(others.map((other) => {
       const quote = other.viewFrom(script);
-      return quote.awaits(shared)
-        && other.settle({ isAnnounced: false }, async () => quote.show(quote.judgeShared(shared)));
+      return quote.awaits(run)
+        && other.settle({ isAnnounced: false }, async () => quote.judge(run, quote.read()));
     }));
   }
 
@@ -231,10 +235,12 @@ export class QuoteComponent {
     const { whole } = /** @type {QuoteSession} */ (this.session);
     const outcome = await this.panelController.run(async (call) => {
       /** @type {Required<Views>} */
-      const views = this.views = await whole.load();
+      const views = this.views = await whole.load("scenario" in request);
       const { host, lang } = this;
       const context = { host, lang, engine: whole, update: () => this.update() };
-      const panel = await views.quotePanel(context, request, { ...call, timeoutMs: host.timeout });
+      const options = { ...call, timeoutMs: host.timeout };
+      const panel = await ("scenario" in request ? views.scenarioPanel(context, request, options)
+        : views.quotePanel(context, request, options));
       return { ...IDLE, panel };
     });
     return outcome?.panel ?? null;

@@ -1,12 +1,13 @@
-// The element <klog-quote>, which checks the code block before it against a demo's output.
+// The element <klog-quote>, which checks the code block before it against the engine's output.
 
 import { attributeOf } from "../ui/attributes.js";
-import { SHARED_PARSERS, reflect, upgradeProperties } from "./properties.js";
+import { SHARED_PARSERS, reflect, text, upgradeProperties } from "./properties.js";
 import { QuoteComponent, componentOf } from "./quote-component.js";
 
 // Server-side rendering imports this module without a DOM.
 export class KlogQuoteElement extends (globalThis.HTMLElement ?? Object) {
-  static observedAttributes = ["run", "lang", ...Object.keys(SHARED_PARSERS).map(attributeOf)];
+  static observedAttributes =
+    ["run", "setup", "lang", ...Object.keys(SHARED_PARSERS).map(attributeOf)];
 
   constructor() {
     super();
@@ -28,7 +29,7 @@ export class KlogQuoteElement extends (globalThis.HTMLElement ?? Object) {
   attributeChangedCallback(name, old, value) {
     const component = componentOf(this);
     if (old === value || !component.session || !this.isConnected) return;
-    if (name === "run") component.reset();
+    if (name === "run" || name === "setup") component.reset();
     component.connect();
   }
 
@@ -51,6 +52,7 @@ export class KlogQuoteElement extends (globalThis.HTMLElement ?? Object) {
 
 reflect(KlogQuoteElement.prototype, {
   ...SHARED_PARSERS,
+  setup: text,
   // Reading `run` gives the method that all elements have. Writing it sets the attribute, because
   // React and Vue pass run="…" to a property of that name.
   run: (_, host) => () => componentOf(host).run(),

@@ -1,4 +1,4 @@
-// What the quotes of a page share: their script, and an engine that runs the demos.
+// What the quotes of a page share: their script, and the engine that runs their commands.
 
 import { checkBrowser } from "../ui/browser-support.js";
 import { once } from "./once.js";
@@ -22,7 +22,7 @@ export class QuoteSession {
   /** @param {Session} session */
   constructor(session) {
     const { quote, quoteIntegrity } = setup.files;
-    /** has the views and the whole engine, which Watch and Files need */
+    /** has the views and the whole engine, which a scenario, Watch and Files need */
     this.whole = session;
     const load = setup.loadQuote ?? session.script(quote, quoteIntegrity);
     /** @type {() => Promise<QuoteScript>} */
@@ -37,15 +37,18 @@ export class QuoteSession {
   }
 
   /**
-   * Returns the engine of the small module, unless the whole engine needs no further download.
+   * Returns the whole engine for a scenario. A demo gets the engine of the small module, unless the
+   * whole one needs no further download.
+   * @param {QuoteScript} script
+   * @param {boolean} isForScenario
    * @returns {Promise<Engine>}
    */
-  async loadEngine() {
+  async loadEngine(script, isForScenario) {
     const { whole } = this;
     const files = setup.files.demos;
-    const script = await this.loadScript();
-    if (this.demos?.rung) return this.demos;
-    if (!files || [...whole.users].some((user) => user.usesEngine)) return whole.loadEngine();
+    if (this.demos?.rung && !isForScenario) return this.demos;
+    const hasWhole = whole.engine?.rung || [...whole.users].some((user) => user.usesEngine);
+    if (isForScenario || hasWhole || !files) return whole.loadEngine(script);
     return this.demos ??= whole.createEngine(script, files, setup.loadPackedDemos);
   }
 

@@ -14,7 +14,11 @@ import { loadScript } from "./script-loader.js";
 /** @typedef {typeof import("./client.js").client} Client */
 /** @typedef {typeof import("../ui/views.js").views} CommonViews */
 /** @typedef {Record<"demo" | "incident", CreateView>} OtherViews */
-/** @typedef {{ quotePanel: typeof import("../ui/demo/quote-panels.js").quotePanel }} QuoteViews */
+/**
+ * @typedef {object} QuoteViews
+ * @property {typeof import("../ui/demo/quote-panels.js").quotePanel} quotePanel
+ * @property {typeof import("../ui/quote/scenario-panels.js").scenarioPanel} scenarioPanel
+ */
 /**
  * @typedef {CommonViews & Partial<OtherViews & QuoteViews & Client & Pick<Context, "cluster">>}
  *   Views
@@ -106,9 +110,11 @@ export class Session {
       return loaded = await (needsCluster ? loadCluster() : loaded ?? loadViews());
     };
     const loadClient = setup.loadClient ?? this.load;
-    /** @type {() => Promise<Engine>} */
-    this.loadEngine = once(async () =>
-      this.engine = this.createEngine(await loadClient(), files, setup.loadPacked));
+    /** @type {(given?: Client) => Promise<Engine>} a quote has a client, and needs no views */
+    this.loadEngine = async (given) => {
+      const client = given ?? await loadClient();
+      return this.engine ??= this.createEngine(client, files, setup.loadPacked);
+    };
     /** @type {Set<User>} */
     this.users = new Set();
   }

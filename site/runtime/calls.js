@@ -8,7 +8,8 @@ import { plainEntries, callUserCode, parseCallOptions } from "./arguments.js";
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "../embed/klog.mjs" */
 /** @import { InspectResult, PlayResult, PlayShape, RunFile, RunShape } from "../embed/klog.mjs" */
 /** @import { PlaygroundAnswer, PlaygroundRequest, Refusal } from "./internal.js" */
-/** @import { Outline, Recovery, ReplicaPlace, StoredBatch } from "./internal.js" */
+/** @import { Outline, QuotedScenario, Recovery } from "./internal.js" */
+/** @import { ReplicaPlace, StoredBatch } from "./internal.js" */
 /** @import { Engine } from "./engine.js" */
 
 /** @typedef {Pick<Engine, "call">} Caller an engine, or a lazy wrapper around one */
@@ -135,6 +136,19 @@ export async function callPlayground(engine, script, request, call) {
   const { json, bytes, stderr = "", elapsedMs } =
     await engine.call("playground", [scriptBytes(script), validateOptions(request)], call);
   return { ...parseJSON(json), bytes, stderr, elapsedMs };
+}
+
+/**
+ * Plays a scenario for its quotes. An error in the script is a result.
+ *
+ * Errors: a KlogError with the code "usage" if the line is not "klog play", with at most --lang.
+ * @param {Caller} engine
+ * @param {string} line
+ * @param {string} script
+ * @returns {Promise<QuotedScenario>}
+ */
+export async function callPlayQuote(engine, line, script) {
+  return parseJSON((await engine.call("playQuote", [line, scriptBytes(script)])).json);
 }
 
 /**

@@ -135,7 +135,8 @@ export interface RecoveryBatch {
 
 /** The exports of the lessons' wasm module. */
 export type LessonMethod = "demo" | "run" | "play" | "playground" | "inspect"
-  | "experiment" | "check" | "recovery" | "playLine" | "demoLine" | "runDemo" | "parseDemo";
+  | "experiment" | "check" | "recovery" | "playLine" | "demoLine" | "runDemo" | "parseDemo"
+  | "playQuote";
 /** An export of the lessons' module, the audit's, the HTTP API or the inspector. */
 export type Method = LessonMethod | "audit" | "workshop" | "fetch" | "report" | "batches" | "batch"
   | "sample";
@@ -163,6 +164,7 @@ export interface Exports {
   demoLine(words: string[], disk: object): Promise<RawAnswer>;
   inspect(bytes: Uint8Array, options: object): Promise<RawAnswer>;
   experiment(name: string, options: object): Promise<RawAnswer>;
+  playQuote(line: string, script: Uint8Array): Promise<RawAnswer>;
   /** the demos' module has only these two */
   runDemo(line: string): Promise<RawAnswer>;
   parseDemo(line: string): Promise<RawAnswer>;
@@ -323,6 +325,19 @@ export type PlaygroundRequest = (PlaygroundEdit | {}) & {
 
 /** The fields of a step that the widgets read. The playground's answers may have no others. */
 export type BriefStep = Pick<PlayStep, "line" | "command" | "ok" | "text" | "nowMs" | "kafkaNotes">;
+
+/** The run of a scenario that quotes show. Its lines are those of the script, counted from 1. */
+export interface QuotedScenario {
+  /** the command line, in a form that is the same for all of its spellings */
+  command: string;
+  lang: "th" | "en";
+  /** one for each command that has run. After a syntax error, those are the commands above it */
+  steps: BriefStep[];
+  errors: { line: number; code: string; message: string }[];
+  notes: { line: number; message: string }[];
+  /** nothing has run, not even above the first error */
+  isRejected: boolean;
+}
 
 /** What the controls can do at one point of a script. The lists have the names of buttons. */
 export interface ControlState {

@@ -97,11 +97,27 @@ export interface QuoteContext {
 export type Tab = "output" | "watch" | "files";
 
 /** What a quote's Watch or Files is to show. */
-export interface PanelRequest {
+export type PanelRequest = DemoPanelRequest | ScenarioPanelRequest;
+
+export type PanelContext = Pick<Context, "lang" | "engine" | "update"> & { host: HTMLElement };
+
+export interface DemoPanelRequest {
   tab: Exclude<Tab, "output">;
   run: RunShape;
   /** the ids of those to play */
   sections: string[];
+}
+
+export interface ScenarioPanelRequest {
+  tab: Exclude<Tab, "output">;
+  scenario: ScenarioSpan;
+}
+
+/** A script, and its last steps: from `from` up to, but not including, `to`. */
+export interface ScenarioSpan {
+  script: string;
+  from: number;
+  to: number;
 }
 
 export interface QuotePanel {

@@ -17,7 +17,7 @@ const keyOf = (key) => key;
 const quoted = (html) =>
   blockText(findBlock(keyOf, parsePage(`${html}<klog-quote>`, {}).children.slice(0, -1).reverse()));
 const sourceOf = (block, run = "klog recovery-demo", previous = []) =>
-  readSource(keyOf, run, () => block, () => previous);
+  readSource(keyOf, { run, setup: null }, () => block, () => ({ commands: previous }));
 const matchOf = (block, output) => matchQuote(sourceOf(block).pieces, output.split("\n"));
 const runOf = (output) => ({ lines: output.split("\n"), shape: null });
 

@@ -21,6 +21,10 @@ import { speedMenu } from "./speed-menu.js";
 /** @import { ClockPlayhead } from "./playhead.js" */
 /** @import { Runner } from "./runner.js" */
 /** @import { ClusterStage } from "./stage.js" */
+/**
+ * @typedef {Pick<Runner, "pacer" | "isOffered" | "isPrimary" | "isAwaited" | "isOverdue"
+ *   | "isAtLimit" | "speed" | "setSpeed" | "start">} Run
+ */
 
 const SPEEDS = [0.5, 1, 2, 5, 10];
 /** Below this width a compact player has no height for a row of buttons. */
@@ -49,7 +53,7 @@ export class ClockTransport {
   #rowAxis = new Surface({ class: "time-axis" }, (width) => this.#rowAxisView(width));
   #details = new Surface({ class: "timeline-details" }, (width) => this.#detailsView(width));
 
-  /** @param {{ player: Player, runner: Runner, stage: ClusterStage, startAgain(): void }} parts */
+  /** @param {{ player: Player, runner: Run, stage: ClusterStage, startAgain(): void }} parts */
   constructor({ player, runner, stage, startAgain }) {
     const { t, surfaces } = player;
     this.#player = player;

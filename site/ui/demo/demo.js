@@ -13,7 +13,7 @@ import { shorten, translator } from "../i18n.js";
 import { slide } from "../present/slide.js";
 import { NO_STEPS } from "../present/walks.js";
 import { flagsOf } from "./command.js";
-import { FilesTab } from "./files-tab.js";
+import { filesTabOf } from "./files.js";
 import { flagView } from "./flags.js";
 import { OutputPanel } from "./output-panel.js";
 import { anchorView, linesView } from "./output.js";
@@ -31,7 +31,7 @@ import { Watch } from "./watch.js";
  * @property {"same" | "own" | "differs"} state
  * @property {Record<string, Output>} outputs in the page's language and in Thai
  * @property {boolean} isLeftOut the flags leave the element's section out
- * @property {FilesTab} files
+ * @property {ReturnType<typeof filesTabOf>} files
  */
 
 /**
@@ -169,7 +169,7 @@ export class Demo {
       state: own.difference || th.difference ? "differs" : thai.golden ? "same" : "own",
       outputs: { th, [lang]: own },
       isLeftOut: Boolean(section) && !thai.sections.some(({ id }) => id === section),
-      files: new FilesTab({ t, engine, update }, translated),
+      files: filesTabOf({ t, engine, update }, translated),
     };
     this.invalid = undefined;
     this.runs++;

@@ -1,18 +1,18 @@
-// What a quote's Watch and Files open. Both repeat the quote's run in the whole engine.
+// What Watch and Files open for a demo's quote. Both repeat its run in the whole engine.
 
 import { callDemo } from "../../runtime/calls.js";
 import { h } from "../dom.js";
 import { translator } from "../i18n.js";
-import { FilesTab } from "./files-tab.js";
+import { filesTabOf } from "./files.js";
 import { linesView } from "./output.js";
 import { Watch } from "./watch.js";
 
 /** @import { CallOptions } from "../../embed/klog.mjs" */
-/** @import { Context, PanelRequest, QuotePanel } from "../types.js" */
+/** @import { DemoPanelRequest, PanelContext, QuotePanel } from "../types.js" */
 
 /**
- * @param {Pick<Context, "lang" | "engine" | "update"> & { host: HTMLElement }} context
- * @param {PanelRequest} request
+ * @param {PanelContext} context
+ * @param {DemoPanelRequest} request
  * @param {CallOptions} call
  * @returns {Promise<QuotePanel>}
  */
@@ -22,7 +22,7 @@ export async function quotePanel({ host, lang, engine, update }, { tab, run, sec
   Reflect.deleteProperty(options, "dir"); // a quote always runs in memory
   const result = await callDemo(engine, run.demo, options, call);
   if (tab === "files") {
-    const files = new FilesTab({ t, engine, update }, result);
+    const files = filesTabOf({ t, engine, update }, result);
     return { view: () => files.view() };
   }
 

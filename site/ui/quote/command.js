@@ -1,11 +1,11 @@
-// Runs a quote's command. The engine reads the command line, so nothing here knows its syntax.
+// Runs a demo for its quotes. The engine reads the command line, so nothing here knows its syntax.
 
 import { klogError } from "../../runtime/error.js";
 import { splitLines } from "./source.js";
 
 /** @import { RunShape } from "../../embed/klog.mjs" */
 /** @import { Caller } from "../../runtime/calls.js" */
-/** @import { Translate } from "../types.js" */
+/** @import { Lang, ScenarioSpan, Translate } from "../types.js" */
 
 /**
  * @typedef {object} Run
@@ -13,7 +13,9 @@ import { splitLines } from "./source.js";
  * @property {Uint8Array} bytes its standard output
  * @property {string} text the same, decoded
  * @property {string[]} lines the same, split
- * @property {RunShape | null} shape null if the command only printed its help
+ * @property {Lang} lang of the output
+ * @property {RunShape | null} shape of a demo, unless it only printed its help
+ * @property {ScenarioSpan | null} scenario the commands that have printed this; null for a demo
  */
 
 /** @param {string | Uint8Array} data */
@@ -54,5 +56,7 @@ export async function runCommand(engine, line) {
   const command = await canonicalCommand(engine, line);
   const { bytes, json } = await engine.call("runDemo", [line]);
   const text = decode(bytes);
-  return { command, bytes, text, lines: splitLines(text), shape: JSON.parse(decode(json)) };
+  const shape = JSON.parse(decode(json));
+  return { command, bytes, text, lines: splitLines(text), lang: shape?.flags.lang ?? "th", shape,
+    scenario: null };
 }

@@ -4,21 +4,27 @@
 import { compare } from "../compare.js";
 
 /** @import { Cause } from "../compare.js" */
-/** @import { Piece } from "./source.js" */
+/** @import { Piece } from "./pieces.js" */
 
 /** @typedef {{ start: number, end: number }} Range of the output's lines, without `end` */
 
 /**
  * A gap or a command that is misspelt, a line that is printed at another place, or a line that has
  * the right text with the wrong spaces.
- * @typedef {"gap" | "command" | "moved" | "indentation" | "spaces"} Slip
+ * @typedef {"gap" | "command" | "prompt" | "moved" | "indentation" | "spaces"} Slip
+ */
+
+/**
+ * In a scenario's quote: a line that its command does not print, or a command that prints more than
+ * stands under it.
+ * @typedef {"not-printed" | "no-lines" | "too-few-lines"} ScenarioKind
  */
 
 /**
  * A line of the quote that is not what was printed.
  * @typedef {object} Mismatch
- * @property {"changed" | "no-place" | "several-places" | "out-of-order"} kind a changed line is in
- *   a piece that has a place. The other kinds concern a whole piece
+ * @property {"changed" | "no-place" | "several-places" | "out-of-order" | ScenarioKind} kind a
+ *   changed line is in a piece that has a place. The other kinds concern a whole piece
  * @property {number} line in the block, counted from 1
  * @property {string} quoted
  * @property {string | null} printed the line at its place, or else one that looks the same
@@ -37,20 +43,24 @@ import { compare } from "../compare.js";
 export const NUMBER = /(?:\B-)?\d+/g;
 const LIKE_A_GAP = /^\s*[[(]?(\u2026|\.{3,})[\])]?\s*$/;
 const LIKE_A_COMMAND = /^\s*[$%]\s*$|^[\s$%>./]*(klog|kaen-log|npx|go run) .*-demo\b/;
+const LIKE_A_PROMPT = /^\s*>/;
 
 /**
  * Looks for a quote's pieces in an output, in order and without overlap.
  * @param {Piece[]} pieces
  * @param {string[]} output
+ * @param {{ isAtEnd?: boolean }} [options] the last piece belongs at the output's end, if it fits
  * @returns {Match}
  */
-export function matchQuote(pieces, output) {
+export function matchQuote(pieces, output, { isAtEnd = false } = {}) {
   /** @type {Match} */
   const match = { mismatches: [], ranges: [] };
   let from = 0;
   for (const piece of pieces) {
     const exact = occurrences(piece.lines, output);
-    const places = exact.length > 0 ? exact : placesOf(piece.lines, output);
+    const alike = exact.length > 0 ? exact : placesOf(piece.lines, output);
+    const end = output.length - piece.lines.length;
+    const places = isAtEnd && piece === pieces.at(-1) && alike.includes(end) ? [end] : alike;
     const start = places.find((each) => each >= from);
     if (places.length === 0 || exact.length === 0 && places.length > 1) {
       const kind = places.length === 0 ? "no-place" : "several-places";
@@ -113,7 +123,8 @@ const looksOf = (line) => line.normalize("NFKC").replace(/[\s\p{Cf}]/gu, "");
 /** @type {(line: string) => Slip | null} */
 function misspellingOf(line) {
   if (LIKE_A_GAP.test(line)) return "gap";
-  return LIKE_A_COMMAND.test(line) ? "command" : null;
+  if (LIKE_A_COMMAND.test(line)) return "command";
+  return LIKE_A_PROMPT.test(line) ? "prompt" : null;
 }
 
 /**

@@ -22,10 +22,11 @@ export const quotesAround = (host) =>
  */
 export function readQuote(t, host) {
   const readBlock = () => blockText(findBlock(t, nodesBefore(host)));
-  return readSource(t, host.getAttribute("run"), readBlock, () => {
+  const attributes = { run: host.getAttribute("run"), setup: host.getAttribute("setup") };
+  return readSource(t, attributes, readBlock, () => {
     const quotes = quotesAround(host);
     const previous = quotes[quotes.findIndex((quote) => quote === host) - 1];
-    return previous ? readQuote(t, previous).commands : [];
+    return previous && readQuote(t, previous);
   });
 }
 

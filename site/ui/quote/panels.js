@@ -2,6 +2,7 @@
 
 import { showInvisibles } from "../compare.js";
 import { h } from "../dom.js";
+import { isCutShort } from "./transcript.js";
 import { mismatchNote } from "./verdict.js";
 
 /** @import { Translate } from "../types.js" */
@@ -20,7 +21,8 @@ export function mismatchView(t, mismatch) {
   const row = (label, name, line, other) =>
     [h("dt", null, label), h("dd", { class: name, translate: "no" }, markDifference(line, other))];
   return h("div", { class: "quote-mismatch", part: "difference" },
-    h("dl", null, row(t("quote.quoted"), "quoted", quoted, printed ?? quoted),
+    h("dl", null,
+      !isCutShort(mismatch) && row(t("quote.quoted"), "quoted", quoted, printed ?? quoted),
       printed !== null && row(t("quote.printed"), "printed", printed, quoted)),
     note && h("p", null, note));
 }
@@ -59,7 +61,7 @@ export function outputView(t, verdict, isCurrent) {
   });
   return h("div", { "class": "quote-printed", "data-state": isCurrent && state },
     h("pre", { "part": "output", "role": "group", "tabindex": 0, "aria-label": t("tab.output"),
-      "lang": run.shape?.flags.lang ?? "th", "translate": "no", "key": verdict,
+      "lang": run.lang, "translate": "no", "key": verdict,
       "mount": scrollToQuote }, h("code", null, lines)));
 }
 

@@ -5,24 +5,20 @@ import { button, statusLine } from "../controls.js";
 import { h } from "../dom.js";
 import { translator } from "../i18n.js";
 import { panelProps, tabsView } from "../tabs.js";
-import { canonicalCommand, commandOf, runCommand } from "./command.js";
-import { quotesAround, readQuote } from "./page.js";
+import { commandLineView, scriptView } from "./editor.js";
+import { readQuote } from "./page.js";
 import { mismatchView, outputView } from "./panels.js";
-import { judge, judgeOwn, sectionsOf } from "./verdict.js";
+import { countEarlier, runQuote } from "./runs.js";
+import { isOfScenario, splitLines } from "./source.js";
+import { scriptOf } from "./transcript.js";
+import { sectionsOf } from "./verdict.js";
 
 /** @import { KlogQuoteResult } from "../../embed/element.mjs" */
 /** @import { Caller } from "../../runtime/calls.js" */
-/** @import { QuoteContext, QuotePanel, Tab } from "../types.js" */
-/** @import { Run } from "./command.js" */
+/** @import { PanelRequest, QuoteContext, QuotePanel, Tab } from "../types.js" */
+/** @import { PageRun } from "./runs.js" */
 /** @import { Source } from "./source.js" */
 /** @import { Verdict } from "./verdict.js" */
-
-/**
- * A run that other quotes of the page can be judged by.
- * @typedef {object} SharedRun
- * @property {Run} run
- * @property {string[]} spellings the ways in which the page writes its command
- */
 
 export class Quote {
   /** @param {QuoteContext} context */
@@ -62,7 +58,7 @@ export class Quote {
     const source = this.source = readQuote(this.t, host);
     this.closePanel();
     this.observer.observe(host.getRootNode(),
-      { subtree: true, childList: true, characterData: true, attributeFilter: ["run"] });
+      { subtree: true, childList: true, characterData: true, attributeFilter: ["run", "setup"] });
     if (source.error) throw source.error;
     return source;
   }
@@ -73,82 +69,56 @@ export class Quote {
    */
   checkPage() {
     const describe = (/** @type {Source | null} */ source) =>
-      JSON.stringify([source?.commands, source?.pieces, source?.error?.message]);
+      JSON.stringify([source?.commands, source?.pieces, source?.part, source?.error?.message]);
     const current = readQuote(this.t, this.context.host);
     if (describe(current) !== describe(this.source)) this.context.reset();
   }
 
+  /** Only a scenario needs the whole engine. */
+  get isOfScenario() {
+    return isOfScenario(readQuote(this.t, this.context.host));
+  }
+
   /**
-   * Runs the author's command, or the reader's, and judges the quote.
+   * Runs the author's commands, or the reader's.
    * @param {Source} source
    * @param {Caller} engine
-   * @returns {Promise<{ verdict: Verdict, shared: SharedRun | null }>}
    */
-  async judge({ commands, pieces }, engine) {
-    const { t, ownCommand } = this;
-    const command = await commandOf(t, engine, commands);
-    const run = await runCommand(engine, commands[0] ?? "");
-    if (ownCommand !== null && await canonicalCommand(engine, ownCommand) !== command) {
-      const own = await runCommand(engine, ownCommand);
-      return { verdict: judgeOwn(t, pieces, run, own), shared: null };
-    }
-    const spellings = await this.spellingsOf(command, engine);
-    return { verdict: judge(t, pieces, run), shared: { run, spellings } };
+  run(source, engine) {
+    return runQuote({ t: this.t, host: this.context.host, source, own: this.ownCommand, engine });
   }
 
   /**
-   * @private
-   * @param {string} command in its canonical form
-   * @param {Caller} engine
+   * Reports whether the quote still needs a verdict, and another quote's run can give it one.
+   * @param {PageRun} run
    */
-  async spellingsOf(command, engine) {
-    const quotes = quotesAround(this.context.host);
-    const spellings = [];
-    for (const line of new Set(quotes.flatMap((quote) => readQuote(this.t, quote).commands))) {
-      // An invalid command is reported when its own quote is run.
-      const canonical = await canonicalCommand(engine, line).catch(() => null);
-      if (canonical === command) spellings.push(line);
-    }
-    return spellings;
+  awaits(run) {
+    const { host } = this.context;
+    return !this.verdict && this.ownCommand === null && run.covers(host, readQuote(this.t, host));
   }
 
   /**
-   * Reports whether the quote still needs a verdict, and another quote's run is of its command.
-   * @param {SharedRun} shared
-   */
-  awaits({ spellings }) {
-    if (this.verdict || this.ownCommand !== null) return false;
-    const { commands } = readQuote(this.t, this.context.host);
-    return commands.length > 0 && commands.every((line) => spellings.includes(line));
-  }
-
-  /**
-   * Judges the quote by another quote's run.
+   * Judges the quote, shows the verdict, and returns it as the element's result.
    *
-   * Errors: as for read.
-   * @param {SharedRun} shared
-   */
-  judgeShared({ run }) {
-    return judge(this.t, this.read().pieces, run);
-  }
-
-  /**
-   * Shows a verdict, and returns it as the element's result.
-   * @param {Verdict} verdict
+   * Errors: as for PageRun.judge.
+   * @param {PageRun} run
+   * @param {Source} source
    * @returns {KlogQuoteResult}
    */
-  show(verdict) {
+  judge(run, source) {
+    const verdict = run.judge(this.t, source);
     const { state, headline, detail, run: { text, bytes } } = verdict;
     this.verdict = verdict;
     this.isEdited = false;
-    return { state, words: `${headline} ${detail}`, command: this.command, text,
+    return { state, words: `${headline} ${detail}`.trimEnd(), command: this.command, text,
       bytes: bytes.slice() };
   }
 
-  /** The command that the next run uses, on one line. */
+  /** What the next run uses: a demo's command on one line, or a scenario's commands. */
   get command() {
-    const { commands } = this.source ?? readQuote(this.t, this.context.host);
-    return this.ownCommand ?? commands[0]?.replace(/\s*\\\n\s*/g, " ") ?? "";
+    const { commands, part } = this.source ?? readQuote(this.t, this.context.host);
+    if (this.ownCommand !== null) return this.ownCommand;
+    return part ? scriptOf(part).join("\n") : commands[0]?.replace(/\s*\\\n\s*/g, " ") ?? "";
   }
 
   /** @private The verdict, unless the reader has changed the command since. */
@@ -156,11 +126,21 @@ export class Quote {
     return this.isEdited ? null : this.verdict;
   }
 
-  /** @private The sections of the quoted lines in which something happens on the stage. */
-  get picturedSections() {
+  /**
+   * Returns what Watch or Files would show, or null if there is nothing. A demo that prints only
+   * its help has no files, and some of its sections have no picture.
+   * @private
+   * @param {PanelRequest["tab"]} tab
+   * @returns {PanelRequest | null}
+   */
+  requestFor(tab) {
     const verdict = this.currentVerdict;
-    const demo = findDemo(verdict?.run.shape?.demo ?? "");
-    return verdict && demo ? sectionsOf(verdict).filter((id) => demo.pictures.includes(id)) : [];
+    const { shape, scenario } = verdict?.run ?? {};
+    if (scenario) return tab === "files" || scenario.from < scenario.to ? { tab, scenario } : null;
+    if (!verdict || !shape) return null;
+    const pictures = findDemo(shape.demo)?.pictures ?? [];
+    const sections = sectionsOf(verdict).filter((id) => pictures.includes(id));
+    return tab === "files" || sections.length > 0 ? { tab, run: shape, sections } : null;
   }
 
   /**
@@ -181,9 +161,9 @@ export class Quote {
    * @param {"watch" | "files"} tab
    */
   async openPanel(tab) {
-    const { context, picturedSections: sections } = this;
-    const run = this.verdict?.run.shape;
-    const panel = run && await context.loadPanel({ tab, run, sections });
+    const { context } = this;
+    const request = this.requestFor(tab);
+    const panel = request && await context.loadPanel(request);
     if (!panel || this.tab !== tab) return;
     this.panel = panel;
     panel.play?.();
@@ -204,13 +184,13 @@ export class Quote {
     return verdict && [h("b", null, verdict.headline), ` ${verdict.detail}`];
   }
 
-  /** The tabs at the end of the bar. A command that prints only its help has no files. */
+  /** The tabs at the end of the bar. */
   tabsView() {
     /** @type {Tab[]} */
     const tabs = [];
     if (this.verdict !== null || this.ownCommand !== null) tabs.push("output");
-    if (this.picturedSections.length > 0) tabs.push("watch");
-    if (this.currentVerdict?.run.shape) tabs.push("files");
+    if (this.requestFor("watch")) tabs.push("watch");
+    if (this.requestFor("files")) tabs.push("files");
     const press = (/** @type {Tab} */ tab) => this.toggle(tab);
     return tabsView(this.t, { tabs, open: this.tab, press, canClose: true });
   }
@@ -236,23 +216,21 @@ export class Quote {
   /** @private */
   commandView() {
     const { t, context } = this;
-    const oninput = (/** @type {any} */ { target }) => {
-      this.ownCommand = target.value;
+    const part = this.source?.part;
+    const edit = (/** @type {string} */ value) => {
+      this.ownCommand = value;
       this.isEdited = true;
-      context.invalidate(t("quote.edited"));
+      context.invalidate(t(part ? "quote.edited-commands" : "quote.edited"));
     };
-    const onkeydown = (/** @type {KeyboardEvent} */ { key, isComposing }) => {
-      if (key === "Enter" && !isComposing) void context.run();
-    };
+    const field = { value: this.command, edit, run: context.run };
     const restore = () => {
       this.ownCommand = null;
       context.invalidate("");
       void context.run();
     };
     return h("div", { class: "quote-command" },
-      h("input", { "type": "text", "part": "command", "value": this.command, oninput, onkeydown,
-        "aria-label": t("quote.command"), "translate": "no", "spellcheck": "false",
-        "autocapitalize": "off", "autocomplete": "off", "enterkeyhint": "go" }),
+      part ? scriptView(t, field, countEarlier(part, splitLines(field.value)))
+        : commandLineView(t, field),
       button(t("run.reset"), restore,
         { part: "reset", class: "tool", disabled: this.ownCommand === null }));
   }

@@ -1,63 +1,80 @@
 // Splits a quote's block into its command and the lines that it quotes.
 
 import { klogError } from "../../runtime/error.js";
+import { hasText, piecesOf, withoutBlankEnd } from "./pieces.js";
+import { entriesOf, scriptOf } from "./transcript.js";
 
 /** @import { Translate } from "../types.js" */
-
-/**
- * Lines that must stand next to each other in the output.
- * @typedef {object} Piece
- * @property {number} start the index of its first line in the block
- * @property {string[]} lines
- */
+/** @import { Piece } from "./pieces.js" */
+/** @import { ScenarioPart } from "./transcript.js" */
 
 /**
  * A quote as its author wrote it.
  * @typedef {object} Source
  * @property {string[]} commands how its command is written: twice, if the quote has both a run
  *   attribute and a "$ " line. It is empty if the command is unknown
- * @property {Piece[]} pieces
+ * @property {Piece[]} pieces of a demo's output
+ * @property {ScenarioPart | null} part of a scenario; null for a demo, and after an error
  * @property {Error | null} error why the quote cannot be judged
- * @property {boolean} isInherited its command is the previous quote's
- * @property {boolean} isEmpty its only error is that the block has nothing, apart from a command
+ * @property {boolean} isInherited its command is the previous quote's, whose scenario it continues
+ * @property {boolean} isEmpty its only error is that it has nothing of a demo's output
  */
+/** @typedef {{ run: string | null, setup: string | null }} Attributes */
 
 const PROMPT = "$ ";
-const GAPS = ["…", "..."];
+
+/**
+ * Reports whether a command line is that of a scenario. This only chooses the engine, which then
+ * reads the line itself.
+ * @param {string} line
+ */
+const isPlay = (line) => /(?:^|\s)(play|\w+-demo)(?:\s|$)/.exec(line)?.[1] === "play";
+
+/** @param {Pick<Source, "commands">} source */
+export const isOfScenario = ({ commands }) => commands.some(isPlay);
 
 /**
  * Reads a quote. A quote with an error keeps its command, because the next quote may rely on it.
  * @param {Translate} t
- * @param {string | null} run the attribute
+ * @param {Attributes} attributes
  * @param {() => string} readBlock returns the block's text, or throws why there is no block
- * @param {() => string[]} inherited returns the commands of the previous quote on the page
+ * @param {() => Source | undefined} readPrevious returns the previous quote on the page
  * @returns {Source}
  */
-export function readSource(t, run, readBlock, inherited) {
+export function readSource(t, { run, setup }, readBlock, readPrevious) {
   /** @type {Source} */
-  const source = { commands: run === null ? [] : [run], pieces: [], error: null,
+  const source = { commands: run === null ? [] : [run], pieces: [], part: null, error: null,
     isInherited: false, isEmpty: false };
   try {
     // Blank lines at the block's edges do not count.
-    const all = splitLines(readBlock());
-    const lines = all.slice(0, all.findLastIndex(hasText) + 1);
+    const lines = withoutBlankEnd(splitLines(readBlock()));
     const first = Math.max(0, lines.findIndex(hasText));
     const from = first + countPromptLines(lines.slice(first));
     const prompt = lines.slice(first, from).join("\n");
     if (prompt) source.commands.push(prompt.slice(PROMPT.length));
     source.isInherited = source.commands.length === 0;
-    if (source.isInherited) source.commands = inherited();
-    if (source.commands.length === 0) throw klogError("usage", t("quote.error.no-command"));
+    const previous = source.isInherited ? readPrevious() : undefined;
+    if (previous) source.commands = previous.commands;
+    checkCommands(t, source.commands, lines, from);
+
+    if (isOfScenario(source)) {
+      const entries = entriesOf(t, lines, from);
+      if (previous && !previous.part) throw klogError("usage", t("quote.error.other-quote"));
+      source.part = { earlier: previous?.part ? scriptOf(previous.part) : [], entries,
+        setup: splitLines(setup ?? "").map((line) => line.trim()).filter(hasText) };
+      return source;
+    }
+    if (hasText(setup ?? "")) throw klogError("usage", t("quote.error.setup"));
     source.isEmpty = from === lines.length;
-    source.pieces = piecesOf(t, lines, from);
+    source.pieces = piecesOf(lines.slice(from), from);
+    if (!source.pieces.some((piece) => piece.lines.some(hasText))) {
+      throw klogError("usage", t("quote.error.empty"));
+    }
   } catch (error) {
     source.error = /** @type {Error} */ (error);
   }
   return source;
 }
-
-/** @param {string} line */
-const hasText = (line) => line.trim() !== "";
 
 /**
  * Splits a block or an output into lines. The last line needs no line end.
@@ -76,26 +93,17 @@ function countPromptLines(lines) {
 }
 
 /**
+ * Errors: a KlogError unless the quote has one command, as far as that shows without the engine.
  * @param {Translate} t
+ * @param {string[]} commands
  * @param {string[]} lines
  * @param {number} from the index of the first quoted line
  */
-function piecesOf(t, lines, from) {
-  /** @type {Piece[]} */
-  const pieces = [];
-  let isAfterGap = true;
-  for (const [index, line] of lines.entries()) {
-    if (index < from) continue;
-    if (line.startsWith(PROMPT)) {
-      throw klogError("usage", t("quote.error.second-command", { line: index + 1 }));
-    }
-    const isGap = GAPS.includes(line);
-    if (!isGap && isAfterGap) pieces.push({ start: index, lines: [] });
-    if (!isGap) pieces.at(-1)?.lines.push(line);
-    isAfterGap = isGap;
+function checkCommands(t, [attribute, prompt], lines, from) {
+  if (attribute === undefined) throw klogError("usage", t("quote.error.no-command"));
+  if (prompt !== undefined && isPlay(attribute) !== isPlay(prompt)) {
+    throw klogError("usage", t("quote.error.two-commands", { attribute, prompt }));
   }
-  if (!pieces.some((piece) => piece.lines.some(hasText))) {
-    throw klogError("usage", t("quote.error.empty"));
-  }
-  return pieces;
+  const second = lines.findIndex((line, index) => index >= from && line.startsWith(PROMPT));
+  if (second >= 0) throw klogError("usage", t("quote.error.second-command", { line: second + 1 }));
 }

@@ -1,11 +1,16 @@
 // Judges a quote against a run, and says the verdict in words.
 
+import { klogError } from "../../runtime/error.js";
 import { matchQuote } from "./match.js";
+import { isReached, matchPart, remarksOn, runOf } from "./scenario.js";
+import { scriptOf } from "./transcript.js";
 
+/** @import { QuotedScenario } from "../../runtime/internal.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Run } from "./command.js" */
-/** @import { Mismatch, Range } from "./match.js" */
-/** @import { Piece } from "./source.js" */
+/** @import { Match, Mismatch, Range } from "./match.js" */
+/** @import { Piece } from "./pieces.js" */
+/** @import { ScenarioPart } from "./transcript.js" */
 
 /**
  * @typedef {object} Verdict
@@ -25,19 +30,63 @@ import { matchQuote } from "./match.js";
  * @returns {Verdict}
  */
 export function judge(t, pieces, run) {
-  const { mismatches: [mismatch = null], ranges } = matchQuote(pieces, run.lines);
-  if (mismatch) {
-    return { state: "differs", headline: t("quote.differs"),
-      detail: t("quote.differs.line", mismatch), run, ranges, mismatch };
-  }
+  const match = matchQuote(pieces, run.lines);
+  const { ranges } = match;
   const quoted = pieces.flatMap((piece) => piece.lines);
-  const lines = t(quoted.length === 1 ? "quote.line" : "quote.lines", { n: quoted.length });
+  const lines = linesText(t, quoted.length);
   const bytes = new TextEncoder().encode(`${quoted.join("\n")}\n`).length;
   const omitted = (ranges.at(-1)?.end ?? 0) - (ranges[0]?.start ?? 0) - quoted.length;
-  const detail = t(pieces.length > 1 ? "quote.same.gaps" : "quote.same.size",
-    { lines, bytes, omitted });
-  return { state: "same", headline: t("quote.same"), detail, run, ranges, mismatch };
+  return verdictOf(t, match, run,
+    t(pieces.length > 1 ? "quote.same.gaps" : "quote.same.size", { lines, bytes, omitted }));
 }
+
+/**
+ * Judges a quote against a run of its scenario.
+ *
+ * Errors: a KlogError if one of its commands has failed, or if the run has ended before it.
+ * @type {(t: Translate, part: ScenarioPart, played: QuotedScenario) => Verdict}
+ */
+export function judgePart(t, part, played) {
+  const [error] = remarksOn(part, played.errors);
+  if (error) {
+    const { entry, command, message } = error;
+    throw klogError("usage", entry ? t("quote.error.line", { line: entry.start + 1, message })
+      : t("quote.error.setup-line", { command, message }));
+  }
+  if (!isReached(part, played)) throw klogError("usage", t("quote.error.other-quote"));
+
+  const run = runOf(played, scriptOf(part), part.earlier.length + part.setup.length);
+  const match = matchPart(part, played);
+  const quoted = match.ranges.reduce((sum, { start, end }) => sum + end - start, 0);
+  const omitted = run.lines.filter((line) => line !== "").length - quoted;
+  const lines = linesText(t, quoted);
+  return verdictOf(t, match, run, omitted > 0 ? t("quote.same.gaps", { lines, omitted }) : lines);
+}
+
+/** @type {(t: Translate, n: number) => string} */
+const linesText = (t, n) => t(n === 1 ? "quote.line" : "quote.lines", { n });
+
+/**
+ * @param {Translate} t
+ * @param {Match} match
+ * @param {Run} run
+ * @param {string} extent says how much is quoted
+ * @returns {Verdict}
+ */
+function verdictOf(t, { mismatches, ranges }, run, extent) {
+  const mismatch = mismatches[0] ?? null;
+  const common = { run, ranges, mismatch };
+  if (!mismatch) return { state: "same", headline: t("quote.same"), detail: extent, ...common };
+  return { state: "differs", headline: t("quote.differs"),
+    detail: t("quote.differs.line", mismatch), ...common };
+}
+
+/**
+ * The verdict on a scenario that the reader has changed, which nothing is compared with.
+ * @type {(t: Translate, run: Run) => Verdict}
+ */
+export const ownCommands = (t, run) => ({ state: "own", headline: t("quote.own-commands"),
+  detail: "", run, ranges: [], mismatch: null });
 
 /**
  * Says what the reader's own command does to the quoted lines.

@@ -13,16 +13,24 @@ import (
 // launchers are the ways to start klog, or the npm package's command, apart from npx.
 var launchers = [][]string{{"klog"}, {"./klog"}, {"go", "run", "./scripts/klog"}, {"kaen-log"}}
 
-// ParseLine reads a demo's command line as it is typed in a terminal, with or without the words
-// that start the program.
+// Arguments splits a command line as it is typed in a terminal, with or without the words that
+// start the program.
 //
-// Errors: those of shell.Split and democli.Parse.
-func ParseLine(line string) (democli.Command, error) {
+// Errors: those of shell.Split.
+func Arguments(line string) ([]string, error) {
 	words, err := shell.Split(line)
+	return withoutLauncher(words), err
+}
+
+// ParseLine reads a demo's command line.
+//
+// Errors: those of Arguments and democli.Parse.
+func ParseLine(line string) (democli.Command, error) {
+	args, err := Arguments(line)
 	if err != nil {
 		return democli.Command{}, err
 	}
-	return democli.Parse(withoutLauncher(words))
+	return democli.Parse(args)
 }
 
 func withoutLauncher(words []string) []string {

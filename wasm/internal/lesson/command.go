@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/cli"
 	"kaenlog/engine/vfs"
 	"kaenlog/wasm/bridge"
+	"kaenlog/wasm/internal/demos"
 	"kaenlog/wasm/internal/hostfs"
 )
 
@@ -44,6 +45,23 @@ func demoLine(line, disk js.Value) (any, error) {
 		return nil, err
 	}
 	return printed(cli.Run(words, cli.Env{Place: hostfs.Place(disk)})), nil
+}
+
+// playQuote plays a script, as the command line of a quote says.
+func playQuote(line, bytesOfScript js.Value) (any, error) {
+	script, err := bridge.BytesOf(bytesOfScript, func(int) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	var json []byte
+	args, err := demos.Arguments(line.String())
+	if err == nil {
+		json, err = cli.PlayQuote(args, script)
+	}
+	if err != nil {
+		return nil, &bridge.Error{Code: bridge.CodeUsage, Message: err.Error()}
+	}
+	return bridge.Object(map[string]any{"json": bridge.Bytes(json), "bytes": bridge.Bytes()}), nil
 }
 
 // printed returns what a command printed, and its exit status.

@@ -23,6 +23,7 @@
 //	klog.demoLine(words, disk)     -> as run: a demo, with --dir on that command's disk
 //	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.parseDemo(line), klog.runDemo(line) -> as in wasm/demos, for <klog-quote>
+//	klog.playQuote(line, script)   -> as check: a scenario, for <klog-quote>; see cli.PlayQuote
 //	klog.version                   -> string
 //
 // The name is a demo's ("produce") or its function's ("produceDemo"), or an experiment's; options
@@ -102,6 +103,9 @@ func Serve(more map[string]Handler) {
 	}))
 	klog.Set("demoLine", bridge.Func("demoLine", func(args []js.Value) (any, error) {
 		return demoLine(argument(args, 0), argument(args, 1))
+	}))
+	klog.Set("playQuote", bridge.Func("playQuote", func(args []js.Value) (any, error) {
+		return playQuote(argument(args, 0), argument(args, 1))
 	}))
 	klog.Set("experiment", bridge.Func("experiment", func(args []js.Value) (any, error) {
 		return experiment(argument(args, 0), argument(args, 1))

@@ -18,6 +18,9 @@ func (s *Session) Options() Options { return s.options }
 // Text returns the transcript of a session that is watched.
 func (s *Session) Text() string { return s.out.Text() }
 
+// Steps returns the steps of the JSON, for a session that is watched.
+func (s *Session) Steps() jsonenc.Array { return s.out.Steps() }
+
 // Exit returns the exit status: 0, 1 if something went wrong in the run, or 2 if nothing ran.
 func (s *Session) Exit() int {
 	if s.rejected {
