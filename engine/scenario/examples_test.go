@@ -3,7 +3,6 @@ package scenario_test
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -49,27 +48,5 @@ func TestExamplesPrintTheirGoldenOutput(t *testing.T) {
 					s.Text())
 			}
 		}
-	}
-}
-
-// Each ```klog block of the manual is played, and compared with a ```text block right after it.
-func TestTheManualsScenariosPrintWhatItShows(t *testing.T) {
-	blocks := regexp.MustCompile("(?s)```klog\n(.*?)```\n(?:\n```text\n(.*?)```)?")
-	played := 0
-	for _, page := range []string{"../../README.md", "../../site/docs/scenario-tutorial.md",
-		"../../site/docs/scenario-reference.md", "../../site/docs/kafka-mode.md"} {
-		text, err := os.ReadFile(page)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, block := range blocks.FindAllStringSubmatch(string(text), -1) {
-			played++
-			if got := passes(t, block[1]); !strings.Contains(got, block[2]) {
-				t.Errorf("%s shows\n%s\nbut the scenario prints\n%s", page, block[2], got)
-			}
-		}
-	}
-	if played < 4 {
-		t.Errorf("found only %d scenarios", played)
 	}
 }

@@ -2,7 +2,7 @@
 
 import { showInvisibles } from "../ui/compare.js";
 import { NUMBER } from "../ui/quote/match.js";
-import { isBlank } from "./lines.js";
+import { isBlank, marginBefore } from "./lines.js";
 
 /** @import { Mismatch } from "../ui/quote/match.js" */
 /** @import { Page } from "./check.js" */
@@ -48,7 +48,7 @@ export function fillEdit(page, block, command, output) {
   const prompt = lines.findLast((line) => !isBlank(line));
   const start = prompt?.end ?? opening.end;
   return { start, end: Math.max(start, lines.at(-1)?.end ?? start), summary: filledWith(command),
-    text: (prompt ? "\n" : opening.separator) + writtenIn(page, block, output) };
+    text: (prompt ? "\n" : opening.separator) + writtenIn(page, block, opening.margin, output) };
 }
 
 /**
@@ -63,12 +63,14 @@ export function fillEdit(page, block, command, output) {
  */
 export function linesEdit(page, block, line, command, output) {
   const written = block.lines[line - 1];
-  if (!block.opening || !written) return null;
-  // A highlighter's marker may follow the command. In a <pre>, so may the closing tag.
-  const rest = block.kind === "pre" ? "" : /^.*/.exec(page.text.slice(written.end))?.[0] ?? "";
-  const end = written.end + rest.length;
+  const isPre = block.kind === "pre";
+  if (!written || !block.isPlain || isPre && !block.opening) return null;
+  // Outside a <pre>, a highlighter's marker may follow the command.
+  const marker = isPre ? "" : /^.*/.exec(page.text.slice(written.end))?.[0] ?? "";
+  const end = written.end + marker.length;
+  const margin = isPre ? "" : marginBefore(page.text, written.start);
   return { start: end, end, summary: filledWith(command),
-    text: `\n${writtenIn(page, block, output)}` };
+    text: `\n${writtenIn(page, block, margin, output)}` };
 }
 
 /** @param {string} command */
@@ -76,10 +78,9 @@ const filledWith = (command) => `filled with the output of ${command}`;
 
 /**
  * Returns lines as a block's source has them.
- * @type {(page: Page, block: CodeBlock, lines: string[]) => string}
+ * @type {(page: Page, block: CodeBlock, margin: string, lines: string[]) => string}
  */
-function writtenIn({ text }, { kind, opening }, lines) {
-  const margin = opening?.margin ?? "";
+function writtenIn({ text }, { kind }, margin, lines) {
   return (kind === "pre" ? lines.map(htmlEncoder(text)) : lines)
     .map((line) => line === "" ? margin.trimEnd() : margin + line).join("\n");
 }

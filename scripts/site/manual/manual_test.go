@@ -105,8 +105,9 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 	}
 }
 
-func TestCommentsAreLeftOut(t *testing.T) {
-	m, err := load("<!-- generated: flags -->\n\nA table.\n\n<!-- end -->\n")
+func TestCommentsAndQuoteTagsAreLeftOut(t *testing.T) {
+	m, err := load("<!-- generated: flags -->\n\nA table.\n\n<!-- end -->\n\n" +
+		"<klog-quote run=\"klog play\" setup=\"crash\n  restart\"></klog-quote>\n")
 	if err != nil {
 		t.Fatal(err)
 	}

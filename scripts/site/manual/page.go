@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io/fs"
+	"regexp"
 	"strings"
 	"unicode"
 
@@ -38,6 +39,10 @@ type CourseLink struct {
 
 var githubMarkdown = parser.New(parser.WithExtensions(extension.NewTableParser()))
 
+// quoteTag is a paragraph with only the tag that lets kaen-log check judge the block above it.
+// GitHub does not show it either.
+var quoteTag = regexp.MustCompile(`^<klog-quote[^<>]*></klog-quote>\n(\n|$)`)
+
 func readPage(repo fs.FS, file string, errs *source.Errors) *Page {
 	src, _ := source.ReadText(repo, file, errs)
 	p := &Page{Name: nameOf(file), File: file, Source: src, ids: map[string]bool{}}
@@ -47,7 +52,9 @@ func readPage(repo fs.FS, file string, errs *source.Errors) *Page {
 		case *ast.Heading:
 			p.addHeading(n)
 		case *ast.Paragraph:
-			if p.Summary == "" {
+			if quoteTag.Match(src[markdown.Offset(n):]) {
+				p.Root.RemoveChild(n)
+			} else if p.Summary == "" {
 				p.Summary = p.Text(n)
 			}
 		case *ast.HTMLBlock:

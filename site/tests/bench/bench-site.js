@@ -73,6 +73,8 @@ async function quote() {
   return [
     { what: "all that a quote downloads for its first Run, gzip", unit: "kB", goal: 1100,
       values: rounds.map(({ quote }) => quote.kB) },
+    { what: "all that a scenario's quote downloads for its first Run, gzip", unit: "kB",
+      goal: 2300, values: rounds.map(({ scenario }) => scenario.kB) },
     { what: "all that `<klog-demo>` downloads for its first Run, gzip", unit: "kB",
       values: rounds.map(({ demo }) => demo.kB) },
     { what: "slow network: from a quote's Run to its verdict", unit: "ms",

@@ -1,4 +1,4 @@
-// The first Run of a quote and of a demo, each alone on an author's page, on the slow network.
+// The first Run of both kinds of quote and of a demo, each alone on a page, on the slow network.
 
 import { pageOf, put } from "../support/element.js";
 import { timeClick, withColdPage } from "./probes.js";
@@ -8,23 +8,23 @@ import { slowProxy } from "./slow-network.js";
 /** @import { Site } from "../support/server.js" */
 
 const MARKUP = {
-  "klog-quote":
-    '<pre>base_offset   7</pre><klog-quote run="klog dedup-demo --resend"></klog-quote>',
-  "klog-demo": '<klog-demo demo="dedup" section="resend"></klog-demo>',
+  quote: '<pre>base_offset   7</pre><klog-quote run="klog dedup-demo --resend"></klog-quote>',
+  scenario: '<pre>> send tea\n...</pre><klog-quote run="klog play"></klog-quote>',
+  demo: '<klog-demo demo="dedup" section="resend"></klog-demo>',
 };
 
 /**
  * Returns what the page downloads, and the time from the press to the verdict.
  * @param {Browser} browser
  * @param {Site} site
- * @param {keyof typeof MARKUP} tag
+ * @param {keyof typeof MARKUP} kind
  */
-async function firstRun(browser, site, tag) {
-  const path = `lesson/${tag}.html`;
-  put(site, path, pageOf({ tags: MARKUP[tag], lang: "th" }));
+async function firstRun(browser, site, kind) {
+  const path = `lesson/${kind}.html`;
+  put(site, path, pageOf({ tags: MARKUP[kind], lang: "th" }));
   const proxy = await slowProxy(site.url);
   const ms = await withColdPage(browser, proxy.url + path,
-    (page) => timeClick(page.locator(`${tag} [part=run]`)));
+    (page) => timeClick(page.locator("[part=run]")));
   proxy.close();
   return { ms, kB: proxy.sentBytes() / 1000 };
 }
@@ -34,7 +34,8 @@ async function firstRun(browser, site, tag) {
  * @param {Site} site
  */
 export async function firstRuns(browser, site) {
-  const quote = await firstRun(browser, site, "klog-quote");
-  const demo = await firstRun(browser, site, "klog-demo");
-  return { quote, demo };
+  const quote = await firstRun(browser, site, "quote");
+  const scenario = await firstRun(browser, site, "scenario");
+  const demo = await firstRun(browser, site, "demo");
+  return { quote, scenario, demo };
 }

@@ -12,6 +12,7 @@ import { folder, hear, pageOf, test, watch } from "../support/element.js";
 import { pattern, text } from "../support/messages.js";
 import { makeFolder } from "../support/pack.js";
 import { policyIn } from "../support/policy.js";
+import { downloads, quoteOn, statesOn } from "../support/quote.js";
 import { missing } from "../support/server.js";
 
 const STRICTEST = policyIn("site/content/en/authors.md");
@@ -24,21 +25,6 @@ const RECOVERY = String(golden("recovery.txt")).split("\n")[0];
 
 const quote = (block, attributes = `run="${COMMAND}"`) =>
   `<pre><code>${block}</code></pre>\n<p><klog-quote ${attributes}></klog-quote></p>`;
-
-function quoteOn(page, at = 0, lang = "en") {
-  const host = page.locator("klog-quote").nth(at);
-  const button = (key) => host.getByRole("button", { name: text(lang, key), exact: true });
-  const tab = (name) => host.getByRole("tab", { name: text(lang, `tab.${name}`), exact: true });
-  return { host, run: button("run.run"), stop: button("run.stop"), reset: button("run.reset"),
-    output: tab("output"), watch: tab("watch"), files: tab("files"),
-    status: host.getByRole("status").first(), alert: host.getByRole("alert"),
-    command: host.getByRole("textbox"), marked: host.locator("[part=output] mark") };
-}
-
-const statesOn = (page) =>
-  page.locator("klog-quote").evaluateAll((hosts) => hosts.map(({ state }) => state));
-const downloads = (site) => site.requests.filter((path) => path.startsWith("/embed/"))
-  .map((path) => path.replace(/^.*\/|\.[0-9a-f]{10}/g, "")).sort();
 
 test("one Run judges every quote of its command, with the small module @smoke @fast", async ({
   page, site, write,

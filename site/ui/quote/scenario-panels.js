@@ -1,6 +1,7 @@
 // What Watch and Files open for a scenario's quote. Both play its script again.
 
 import { callPlay, callPlayground } from "../../runtime/calls.js";
+import { klogError } from "../../runtime/error.js";
 import { equipForReplay } from "../cluster/replay.js";
 import { h } from "../dom.js";
 import { FilesTab } from "../files-tab.js";
@@ -26,7 +27,11 @@ export async function scenarioPanel(context, { tab, scenario }, call) {
     const answer = await callPlayground(engine, scenario.script, { lang }, call);
     return watchPanel(context, /** @type {PlaygroundAnswer} */ (answer), scenario);
   }
-  const { files = [] } = await callPlay(engine, scenario.script, { files: true }, call);
+  const options = { lang, files: true };
+  const { files = [], errors } = await callPlay(engine, scenario.script, options, call);
+  // This call's output is larger than the quote's, so it may have ended the run early.
+  const limit = errors.find(({ code }) => code === "limit");
+  if (limit) throw klogError("usage", limit.message);
   const filesTab = new FilesTab({ t: translator(lang), engine, update, files });
   return { view: () => filesTab.view() };
 }
