@@ -1,8 +1,7 @@
 // What <klog-quote> loads for its first run: its view, and the engine's client.
 
 import styles from "../ui/css/quote.css";
-import { quotesAround } from "../ui/quote/page.js";
 import { Quote } from "../ui/quote/quote.js";
 import { client } from "./client.js";
 
-export const quote = { ...client, Quote, quotesAround, styles };
+export const quote = { ...client, Quote, styles };

@@ -176,6 +176,7 @@ export class QuoteComponent {
       const script = await session.loadScript();
       call.signal.throwIfAborted();
       const quote = this.viewFrom(script);
+      quote.page.forget();
       const source = quote.read(); // an author's mistake shows without a download
       const finished = await quote.run(source, await this.startEngine(call));
       call.signal.throwIfAborted();
@@ -193,7 +194,7 @@ export class QuoteComponent {
    */
   async share(run) {
     const script = /** @type {QuoteScript} */ (this.script);
-    const others = script.quotesAround(this.host).flatMap((host) => components.get(host) ?? [])
+    const others = this.viewFrom(script).page.hosts.flatMap((host) => components.get(host) ?? [])
       .filter((other) => other !== this && other.session === this.session && !other.running);
     await Promise.all(others.map((other) => {
       const quote = other.viewFrom(script);

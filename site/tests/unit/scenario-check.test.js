@@ -119,8 +119,8 @@ ciTest("--update fills commands in every kind of block", () => {
   assert.deepEqual(after, pagesWith([commands[0], FETCH, PARKS, commands[2], "  ok"]));
 });
 
-const bookOf = (change, write = markdownOf, suffix = "md") => Object.fromEntries(chapters
-  .map(({ name, run, blocks }) => [`${name}.${suffix}`, write({ run, blocks: blocks.map(change) })]));
+const bookOf = (change, write = markdownOf, suffix = "md") => Object.fromEntries(chapters.map(
+  ({ name, run, blocks }) => [`${name}.${suffix}`, write({ run, blocks: blocks.map(change) })]));
 const withoutNotes = (stderr) => stderr.replace(/^\S+ note: .*\n/gm, "");
 const QUOTES = chapters.flatMap(({ blocks }) => blocks).length;
 

@@ -1,33 +1,83 @@
-// Reads a quote from the live page.
+// Reads the quotes of the live page, and notices when it changes.
 
+import { translator } from "../i18n.js";
 import { markupOf } from "../source/markup.js";
 import { blockText, findBlock } from "./block.js";
 import { readSource } from "./source.js";
 
 /** @import { Markup } from "../source/lesson.js" */
-/** @import { Translate } from "../types.js" */
+/** @import { Lang } from "../types.js" */
 /** @import { Source } from "./source.js" */
 
-/**
- * Returns the quotes of an element's page, or of the shadow tree that it is in.
- * @param {Element} host
- */
-export const quotesAround = (host) =>
-  [.../** @type {ParentNode} */ (host.getRootNode()).querySelectorAll("klog-quote")];
+/** @type {WeakMap<Node, QuotePage>} */
+const pages = new WeakMap();
 
-/**
- * @param {Translate} t
- * @param {Element} host
- * @returns {Source}
- */
-export function readQuote(t, host) {
-  const readBlock = () => blockText(findBlock(t, nodesBefore(host)));
-  const attributes = { run: host.getAttribute("run"), setup: host.getAttribute("setup") };
-  return readSource(t, attributes, readBlock, () => {
-    const quotes = quotesAround(host);
-    const previous = quotes[quotes.findIndex((quote) => quote === host) - 1];
-    return previous && readQuote(t, previous);
-  });
+/** A document, or a shadow tree. It keeps what it has read, since a quote needs those above it. */
+export class QuotePage {
+  #root;
+  /** @type {Element[] | null} */
+  #hosts = null;
+  /** @type {Map<Element, Partial<Record<Lang, Source>>>} an error is in one language */
+  #sources = new Map();
+  /** @type {Set<() => void>} */
+  #listeners = new Set();
+  #observer = new MutationObserver(() => this.#onChange());
+
+  /** @param {Element} host */
+  static around(host) {
+    const root = host.getRootNode();
+    const page = pages.get(root) ?? new QuotePage(/** @type {ParentNode} */ (root));
+    pages.set(root, page);
+    return page;
+  }
+
+  /** @param {ParentNode} root */
+  constructor(root) {
+    this.#root = root;
+    this.#observer.observe(root,
+      { subtree: true, childList: true, characterData: true, attributeFilter: ["run", "setup"] });
+  }
+
+  /** The elements <klog-quote>, in order. */
+  get hosts() {
+    if (this.#observer.takeRecords().length > 0) this.#onChange();
+    return this.#hosts ??= [...this.#root.querySelectorAll("klog-quote")];
+  }
+
+  /** @type {(host: Element, lang: Lang) => Source} */
+  read(host, lang) {
+    const { hosts } = this;
+    const known = this.#sources.get(host) ?? {};
+    this.#sources.set(host, known);
+    const t = translator(lang);
+    const attributes = { run: host.getAttribute("run"), setup: host.getAttribute("setup") };
+    const readBlock = () => blockText(findBlock(t, nodesBefore(host)));
+    return known[lang] ??= readSource(t, attributes, readBlock, () => {
+      const previous = hosts[hosts.indexOf(host) - 1];
+      return previous && this.read(previous, lang);
+    });
+  }
+
+  /** Has everything read again, as after a change that is not observed, such as that of a class. */
+  forget() {
+    this.#hosts = null;
+    this.#sources.clear();
+  }
+
+  /**
+   * Calls a listener after each change of the page. Returns the function that ends this.
+   * @param {() => void} listener
+   */
+  watch(listener) {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  #onChange() {
+    this.forget();
+    // Not in the middle of a reading, which may be what has noticed the change.
+    queueMicrotask(() => this.#listeners.forEach((listener) => listener()));
+  }
 }
 
 /**

@@ -6,7 +6,7 @@ import { h } from "../dom.js";
 import { translator } from "../i18n.js";
 import { panelProps, tabsView } from "../tabs.js";
 import { commandLineView, scriptView } from "./editor.js";
-import { readQuote } from "./page.js";
+import { QuotePage } from "./page.js";
 import { mismatchView, outputView } from "./panels.js";
 import { countEarlier, runQuote } from "./runs.js";
 import { isOfScenario, splitLines } from "./source.js";
@@ -38,13 +38,22 @@ export class Quote {
     /** @type {QuotePanel | null} what Watch or Files has loaded */
     this.panel = null;
     /** @private */
-    this.observer = new MutationObserver(() => this.checkPage());
+    this.unwatch = () => {};
+  }
+
+  get page() {
+    return QuotePage.around(this.context.host);
+  }
+
+  /** @private The quote as the page has it now. */
+  get written() {
+    return this.page.read(this.context.host, this.context.lang);
   }
 
   /** Forgets the run, the reader's command and the open panel. */
   reset() {
     this.closePanel();
-    this.observer.disconnect();
+    this.unwatch();
     Object.assign(this, { source: null, verdict: null, ownCommand: null, tab: null });
   }
 
@@ -54,11 +63,10 @@ export class Quote {
    * Errors: a KlogError for a mistake of the author's.
    */
   read() {
-    const { host } = this.context;
-    const source = this.source = readQuote(this.t, host);
+    const source = this.source = this.written;
     this.closePanel();
-    this.observer.observe(host.getRootNode(),
-      { subtree: true, childList: true, characterData: true, attributeFilter: ["run", "setup"] });
+    this.unwatch();
+    this.unwatch = this.page.watch(() => this.checkPage());
     if (source.error) throw source.error;
     return source;
   }
@@ -70,13 +78,12 @@ export class Quote {
   checkPage() {
     const describe = (/** @type {Source | null} */ source) =>
       JSON.stringify([source?.commands, source?.pieces, source?.part, source?.error?.message]);
-    const current = readQuote(this.t, this.context.host);
-    if (describe(current) !== describe(this.source)) this.context.reset();
+    if (describe(this.written) !== describe(this.source)) this.context.reset();
   }
 
   /** Only a scenario needs the whole engine. */
   get isOfScenario() {
-    return isOfScenario(readQuote(this.t, this.context.host));
+    return isOfScenario(this.written);
   }
 
   /**
@@ -85,7 +92,9 @@ export class Quote {
    * @param {Caller} engine
    */
   run(source, engine) {
-    return runQuote({ t: this.t, host: this.context.host, source, own: this.ownCommand, engine });
+    const { t, page, context: { host, lang } } = this;
+    const quotes = new Map(page.hosts.map((each) => [each, page.read(each, lang)]));
+    return runQuote({ t, quotes, host, source, own: this.ownCommand, engine });
   }
 
   /**
@@ -94,7 +103,7 @@ export class Quote {
    */
   awaits(run) {
     const { host } = this.context;
-    return !this.verdict && this.ownCommand === null && run.covers(host, readQuote(this.t, host));
+    return !this.verdict && this.ownCommand === null && run.covers(host, this.written);
   }
 
   /**
@@ -116,7 +125,7 @@ export class Quote {
 
   /** What the next run uses: a demo's command on one line, or a scenario's commands. */
   get command() {
-    const { commands, part } = this.source ?? readQuote(this.t, this.context.host);
+    const { commands, part } = this.source ?? this.written;
     if (this.ownCommand !== null) return this.ownCommand;
     return part ? scriptOf(part).join("\n") : commands[0]?.replace(/\s*\\\n\s*/g, " ") ?? "";
   }

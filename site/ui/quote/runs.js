@@ -3,7 +3,6 @@
 
 import { klogError } from "../../runtime/error.js";
 import { canonicalCommand, commandOf, runCommand } from "./command.js";
-import { quotesAround, readQuote } from "./page.js";
 import { playScenario, runOf } from "./scenario.js";
 import { splitLines } from "./source.js";
 import { scriptOf } from "./transcript.js";
@@ -24,6 +23,7 @@ import { judge, judgeOwn, judgePart, ownCommands } from "./verdict.js";
 /**
  * @typedef {object} Press
  * @property {Translate} t
+ * @property {Map<Element, Source>} quotes all those of the page, in order
  * @property {Element} host
  * @property {Source} source which has no error
  * @property {string | null} own what the reader has written in place of the author's commands
@@ -51,7 +51,7 @@ export function countEarlier({ earlier, setup }, script) {
 const ownRun = (verdict) => ({ covers: () => false, judge: () => verdict });
 
 /** @type {(press: Press) => Promise<PageRun>} */
-async function runDemo({ t, host, source, own, engine }) {
+async function runDemo({ t, quotes, source, own, engine }) {
   const command = await commandOf(t, engine, source.commands);
   const run = await runCommand(engine, source.commands[0] ?? "");
   if (own !== null && await canonicalCommand(engine, own) !== command) {
@@ -59,7 +59,7 @@ async function runDemo({ t, host, source, own, engine }) {
   }
   /** @type {string[]} the ways in which the page writes this command */
   const spellings = [];
-  for (const line of new Set(quotesAround(host).flatMap((each) => readQuote(t, each).commands))) {
+  for (const line of new Set([...quotes.values()].flatMap(({ commands }) => commands))) {
     // An invalid command is reported when its own quote is run.
     if (await canonicalCommand(engine, line).catch(() => null) === command) spellings.push(line);
   }
@@ -71,7 +71,7 @@ async function runDemo({ t, host, source, own, engine }) {
 }
 
 /** @type {(press: Press, part: ScenarioPart) => Promise<PageRun>} */
-async function runScenario({ t, host, source, own, engine }, part) {
+async function runScenario({ t, quotes, host, source, own, engine }, part) {
   if (own !== null && own.trimEnd() !== scriptOf(part).join("\n").trimEnd()) {
     const script = splitLines(own);
     const played = await playScenario(t, engine, source.commands, script);
@@ -80,12 +80,12 @@ async function runScenario({ t, host, source, own, engine }, part) {
     if (error) throw klogError("usage", t("quote.error.own-line", error));
     return ownRun(ownCommands(t, runOf(played, script, countEarlier(part, script))));
   }
-  const quotes = scenarioAround(t, host);
-  const script = scriptOf([...quotes.values()].findLast((each) => each.part)?.part ?? part);
+  const scenario = scenarioAround(quotes, host);
+  const script = scriptOf([...scenario.values()].findLast((each) => each.part)?.part ?? part);
   const played = await playScenario(t, engine, source.commands, script);
   return {
     // The page may have changed during the run.
-    covers: (other, current) => JSON.stringify(quotes.get(other)) === JSON.stringify(current),
+    covers: (other, now) => JSON.stringify(scenario.get(other)) === JSON.stringify(now),
     judge: (translate, quote) =>
       judgePart(translate, /** @type {ScenarioPart} */ (quote.part), played),
   };
@@ -93,16 +93,15 @@ async function runScenario({ t, host, source, own, engine }, part) {
 
 /**
  * Returns the quotes of a quote's scenario, in order.
- * @type {(t: Translate, host: Element) => Map<Element, Source>}
+ * @type {(quotes: Map<Element, Source>, host: Element) => Map<Element, Source>}
  */
-function scenarioAround(t, host) {
+function scenarioAround(quotes, host) {
   /** @type {Map<Element, Source>} */
-  const quotes = new Map();
-  for (const each of quotesAround(host)) {
-    const source = readQuote(t, each);
-    if (!source.isInherited && quotes.has(host)) break;
-    if (!source.isInherited) quotes.clear();
-    quotes.set(each, source);
+  const scenario = new Map();
+  for (const [each, source] of quotes) {
+    if (!source.isInherited && scenario.has(host)) break;
+    if (!source.isInherited) scenario.clear();
+    scenario.set(each, source);
   }
-  return quotes;
+  return scenario;
 }
