@@ -6,7 +6,7 @@ import js from "@eslint/js";
 const globals = Object.fromEntries([
   "__COURSE__", "__KLOG_ASSETS__", "__KLOG_CONTENT__", "__KLOG_CONTROLS__", "__KLOG_EDGE__",
   "__KLOG_FILES__", "__KLOG_LINKER__", "__KLOG_MESSAGES__", "__KLOG_PACKED__", "__KLOG_SEARCH__",
-  "__KLOG_DEMOS__", "__KLOG_EVIDENCE__", "__KLOG_SYLLABUS__",
+  "__KLOG_DEMOS__", "__KLOG_EVIDENCE__", "__KLOG_SYLLABUS__", "__KLOG_COPIED__",
   "customElements", "AbortController", "AbortSignal", "atob", "btoa", "Blob", "File", "FileReader",
   "BroadcastChannel", "Buffer", "caches", "clearTimeout", "console", "createImageBitmap", "crypto",
   "CustomEvent", "DecompressionStream", "document", "DOMException", "Element", "fetch",

@@ -2,6 +2,7 @@
 // The package's command, kaen-log. It runs on the package's wasm module, so it needs no Go.
 
 import { check } from "./check.js";
+import { copy } from "./copy.js";
 import { DEMO_COMMANDS, demo } from "./demo.js";
 import { startEngine } from "./engine.js";
 import { play } from "./play.js";
@@ -9,6 +10,7 @@ import { render } from "./render.js";
 
 const USAGE = `usage: kaen-log play [FILE] [OPTIONS]     run a scenario; see kaen-log play --help
        kaen-log check FILES... [OPTIONS]  check lessons; see kaen-log check --help
+       kaen-log copy DIR                  add the elements to a site; see kaen-log copy --help
        kaen-log render FILE [OPTIONS]     draw a scenario as SVG; see kaen-log render --help
        kaen-log DEMO [FLAGS]              run a demo; see kaen-log DEMO --help
        kaen-log version
@@ -16,7 +18,7 @@ const USAGE = `usage: kaen-log play [FILE] [OPTIONS]     run a scenario; see kae
 DEMO is one of ${__KLOG_DEMOS__.map(({ commands }) => commands[0]).join(", ")}.
 A demo runs in memory, or with --dir PATH writes its segments there, as klog does.
 `;
-const COMMANDS = ["play", "check", "render", ...DEMO_COMMANDS];
+const COMMANDS = ["play", "check", "copy", "render", ...DEMO_COMMANDS];
 
 /**
  * @param {string[]} words
@@ -29,6 +31,8 @@ async function main([command, ...rest]) {
       return play(startEngine(), rest);
     case "check":
       return check(startEngine(), rest);
+    case "copy":
+      return copy(rest);
     case "render":
       return render(startEngine(), rest);
     case "version": case "--version":

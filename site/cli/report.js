@@ -3,7 +3,7 @@
 /** @typedef {{ file: string, line: number }} Place */
 
 /** @type {(count: number, noun: string) => string} */
-const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+export const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 export class Report {
   /** @param {(line: string) => void} print */

@@ -32,6 +32,9 @@ declare const __KLOG_ASSETS__: {
 /** The files beside the elements' scripts; "" for one that is not used, or not checked. */
 declare const __KLOG_FILES__: import("../runtime/internal.js").Files;
 
+/** The names of the package's files that `kaen-log copy` writes. */
+declare const __KLOG_COPIED__: string[];
+
 /** The table of demos, in the order of the course. */
 declare const __KLOG_DEMOS__: import("../runtime/internal.js").DemoSpec[];
 

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"path"
 	"path/filepath"
 	"strings"
 
@@ -21,6 +20,7 @@ const (
 	integrityFile = "integrity.json"
 	commandFile   = "klog-cli.mjs"
 	readmeFile    = "README.md"
+	licenceFile   = "LICENSE"
 )
 
 // packageFiles adds what makes embed/ an npm package: its command, types, manifests, licences and
@@ -29,11 +29,11 @@ func (b *builder) packageFiles() error {
 	read := func(name string) []byte {
 		return b.must(os.ReadFile(filepath.Join(b.site, filepath.FromSlash(name))))
 	}
-	for _, source := range []string{"embed/" + engineTypes, "embed/" + elementTypes, "../LICENSE"} {
-		b.addEmbed(path.Base(source), read(source))
-	}
-	b.addEmbed(commandFile, b.must(b.bundler.Command("cli/main.js", b.defines)))
+	b.addEmbed(engineTypes, read("embed/"+engineTypes))
+	b.addEmbed(elementTypes, read("embed/"+elementTypes))
+	b.addEmbed(licenceFile, read("../"+licenceFile))
 	b.addEmbed(licences.FileName, b.lessonTerms)
+	b.addEmbed(commandFile, b.command())
 
 	manifest, err := npm.ElementsManifest(b.site, elementModule)
 	b.record(err)
@@ -61,6 +61,14 @@ func (b *builder) packageFiles() error {
 	p.Exports["./wasm"] = fmt.Appendf(nil, "%q", "./"+b.rawWasmName())
 	b.addEmbed(npm.PackageFile, b.must(indented(p)))
 	return b.err
+}
+
+// command bundles the package's command, with the names of the files that its `copy` writes.
+func (b *builder) command() []byte {
+	folder, err := b.assets.Embed.Folder()
+	b.record(err)
+	copied := defines{"__KLOG_COPIED__": append(folder, licenceFile, licences.FileName)}
+	return b.must(b.bundler.Command("cli/main.js", b.with(copied)))
 }
 
 // packed lists the files of embed/ that the package has: all but the script of the page for frames,

@@ -15,8 +15,11 @@ var embedFiles = map[string][]string{
 	"files": {"klog-demo.js", "klog-views.js", "klog-cluster.js", "klog.lzma.wasm",
 		"klog-worker.js", "klog-packed.js", "klog-quote.js", "klog-demos.lzma.wasm",
 		"klog-demos-packed.js"},
-	"others": {"klog-demo.all.js", "klog-demo.mjs", "klog.mjs"},
+	"others": append([]string{"klog-demo.all.js"}, folderModules...),
 }
+
+// folderModules are the ES modules that a page can load from a folder with the "files".
+var folderModules = []string{"klog-demo.mjs", "klog.mjs"}
 
 // Embed describes the element's built files, for ":::element files" and {{embed:…}} values.
 type Embed struct {
@@ -54,6 +57,19 @@ func (e Embed) file(name string) (EmbedFile, error) {
 		}
 	}
 	return EmbedFile{}, fmt.Errorf("the build did not produce %s", name)
+}
+
+// Folder returns the built names of all files that a browser can load from an author's folder.
+func (e Embed) Folder() ([]string, error) {
+	var names []string
+	for _, name := range slices.Concat(embedFiles["files"], folderModules) {
+		f, err := e.file(name)
+		if err != nil {
+			return nil, err
+		}
+		names = append(names, f.Name)
+	}
+	return names, nil
 }
 
 // Fill replaces each {{embed:…}} in text, and returns the first error. The site's URL may be empty.
