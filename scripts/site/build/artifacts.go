@@ -8,13 +8,13 @@ import (
 )
 
 // NPMFiles builds the site in memory. It returns the npm package's files by their names in the
-// package, and the chapters' wasm module.
-func NPMFiles(ctx context.Context, root string, stdout io.Writer) (output.Files, []byte, error) {
+// package.
+func NPMFiles(ctx context.Context, root string, stdout io.Writer) (output.Files, error) {
 	b, err := assemble(ctx, root, options{stdout: stdout})
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	return b.npmFiles(), b.lessonWasm.raw, nil
+	return b.npmFiles(), nil
 }
 
 // ReleaseFiles builds the site in memory, and returns the files of a release with their checksums.

@@ -18,6 +18,10 @@ const (
 	elementScript = "klog-demo.js"  // a classic script
 	elementModule = "klog-demo.mjs" // the same as a module
 
+	// plainWasm is the chapters' module as the compiler wrote it. Its name has no hash, because the
+	// committed package.json exports it.
+	plainWasm = "klog.wasm"
+
 	// Bundlers follow imports of these.
 	viewsModule       = "klog-views.mjs"
 	clusterModule     = "klog-cluster.mjs"
@@ -98,7 +102,7 @@ func (b *builder) embed(worker []byte, client page.Client) {
 		"./" + quoteModule, "./" + packedDemosModule}
 
 	// No script fetches this one: it is the package's export "./wasm", for the author's own use.
-	b.record(b.out.Add(embedDir+b.rawWasmName(), b.lessonWasm.raw))
+	b.record(b.out.Add(embedDir+plainWasm, b.lessonWasm.raw))
 	b.addEmbed(elementScript, script)
 	b.addEmbed(elementModule, b.esm("embed/demo-module.mjs", entry))
 	b.addEmbed("klog-demo.all.js", b.classic("embed/demo-all.js", b.lessonWasm.asDefine()))
@@ -116,9 +120,6 @@ func (b *builder) embed(worker []byte, client page.Client) {
 		b.addEmbedHashed("page", ".js", b.classic("embed/embed-page.js", ofFrame))
 	b.assets.Data["embed-integrity"] = integrityOf(script)
 }
-
-// rawWasmName is the name of the chapters' module as the compiler wrote it.
-func (b *builder) rawWasmName() string { return "klog." + output.Hash(b.lessonWasm.raw) + ".wasm" }
 
 // addEmbedModule adds a wasm module as NAME.lzma.HASH.wasm, and again as NAME-packed.HASH.js.
 func (b *builder) addEmbedModule(name string, module wasmModule) moduleFiles {

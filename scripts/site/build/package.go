@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -57,8 +56,7 @@ func (b *builder) packageFiles() error {
 	b.addEmbed(readmeFile, []byte(readme))
 
 	p := b.npm
-	p.Files, p.Exports = b.packed(), maps.Clone(p.Exports)
-	p.Exports["./wasm"] = fmt.Appendf(nil, "%q", "./"+b.rawWasmName())
+	p.Files = b.packed()
 	b.addEmbed(npm.PackageFile, b.must(indented(p)))
 	return b.err
 }

@@ -36,18 +36,14 @@ func Package(ctx context.Context, root, out string, stdout io.Writer) error {
 // NPMPrepare writes the package's built files beside the root package.json. npm runs it in a
 // temporary clone, so a git-URL install has the tarball's layout, which authors' builds copy from.
 func NPMPrepare(ctx context.Context, root string, progress io.Writer) error {
-	built, wasm, err := build.NPMFiles(ctx, root, progress)
+	files, err := build.NPMFiles(ctx, root, progress)
 	if err != nil {
 		return err
 	}
-	// The committed package.json cannot know the hash in the module's name.
-	files := output.Files{"klog.wasm": wasm}
-	for name, data := range built {
-		if name != npm.PackageFile && name != "README.md" && name != "LICENSE" { // the root has its own
-			files[name] = data
-		}
-	}
 	for name, data := range files {
+		if name == npm.PackageFile || name == "README.md" || name == "LICENSE" {
+			continue // the root has its own
+		}
 		if err := os.WriteFile(filepath.Join(root, name), data, 0o644); err != nil {
 			return err
 		}

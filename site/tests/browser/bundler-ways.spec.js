@@ -17,7 +17,7 @@ import { copied, filesOf, installGenerators, projectOf, run, tool, withViteDev }
 test.describe.configure({ mode: "default" }); // the tools are installed once
 
 const fileOf = (pattern) => readdirSync(join(dist, "embed")).find((name) => pattern.test(name));
-const WASM = `/kaen-log/${fileOf(/^klog\.\w+\.wasm$/)}`;
+const WASM = "/kaen-log/klog.wasm";
 const WORKER = `/kaen-log/${fileOf(/^klog-worker\./)}`;
 
 /** With "?copied", it uses a copy of the package's files, as bundlers once had to. */

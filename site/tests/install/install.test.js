@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { unzipped } from "../support/disk.js";
 import { dist, golden } from "../support/dist.js";
-import { makeFolder, npm } from "../support/pack.js";
+import { makeFolder, npm, repeatedFiles } from "../support/pack.js";
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
 const { version, files } = JSON.parse(readFileSync(join(dist, "embed/package.json"), "utf8"));
@@ -51,6 +51,11 @@ function checkPackage(source) {
   assert.throws(check, /lesson\.md:1: the goal is met by `send tea`/);
   const picture = run(project, "npx", "--no-install", "kaen-log", "render", "lesson.md");
   assert.match(String(picture), /^<svg .*>tea<\/text>.*<\/svg>\n$/s);
+  run(project, "npx", "--no-install", "kaen-log", "copy", "public/kaen-log");
+  const copied = readdirSync(join(project, "public/kaen-log"))
+    .reduce((sum, name) => sum + statSync(join(project, "public/kaen-log", name)).size, 0);
+  assert.ok(copied <= 10e6, `an author publishes ${copied} bytes`);
+  assert.deepEqual(repeatedFiles(join(project, "node_modules/kaen-log")), []);
   return readdirSync(join(project, "node_modules/kaen-log")).sort();
 }
 
@@ -103,5 +108,5 @@ test("npm install from a git URL", () => {
   git("add", "--all");
   git("commit", "--quiet", "--no-gpg-sign", "--message=Snapshot");
   assert.deepEqual(checkPackage(`git+${pathToFileURL(repository)}`),
-    [...files, "README.th.md", "klog.wasm", "package.json"].sort());
+    [...files, "README.th.md", "package.json"].sort());
 });

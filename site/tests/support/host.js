@@ -30,12 +30,7 @@ export const hostModule = () => ({
 });
 
 /** The bytes of the lessons' program, uncompressed. */
-export function programBytes() {
-  const { files } = JSON.parse(readFileSync(join(dist, "manifest.json"), "utf8"));
-  const { path } = files.find((/** @type {{ path: string }} */ file) =>
-    /^embed\/klog\.\w+\.wasm$/.test(file.path));
-  return readFileSync(join(dist, path));
-}
+export const programBytes = () => readFileSync(join(dist, "embed/klog.wasm"));
 
 /**
  * A class to stand in for Worker.

@@ -2,7 +2,8 @@
 // alone, without a network.
 
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { hash } from "node:crypto";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -51,4 +52,14 @@ export function install(dir, file) {
   writeFileSync(join(project, "package.json"), JSON.stringify(own));
   npm(project, "install", "--offline", "--ignore-scripts", "--no-package-lock", file);
   return project;
+}
+
+/**
+ * Returns each group of a folder's files that have the same content.
+ * @param {string} dir
+ */
+export function repeatedFiles(dir) {
+  const groups = Map.groupBy(readdirSync(dir),
+    (name) => hash("sha256", readFileSync(join(dir, name))));
+  return [...groups.values()].filter((names) => names.length > 1);
 }

@@ -9,8 +9,8 @@ import { join } from "node:path";
 import { before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import { golden } from "../support/dist.js";
-import { install, makeFolder, pack } from "../support/pack.js";
+import { dist, golden } from "../support/dist.js";
+import { install, makeFolder, pack, repeatedFiles } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
 
 /** What is in it, without the hashes in the names: everybody who installs it downloads that. */
@@ -52,6 +52,18 @@ test("it has these files and no others", () => {
   const plain = names.map((name) => name.replace(/\.[0-9a-f]{10}(?=\.\w+$)/, ""));
   assert.deepEqual(plain.sort(), FILES);
   assert.deepEqual(readdirSync(installed("")).sort(), names);
+});
+
+test("no two of its files have the same content", () => {
+  assert.deepEqual(repeatedFiles(installed("")), []);
+  assert.deepEqual(repeatedFiles(join(dist, "embed")), []);
+});
+
+test("it exports the same files as the package that npm builds from Git", () => {
+  const exportsOf = (/** @type {string | URL} */ file) =>
+    JSON.parse(readFileSync(file, "utf8")).exports;
+  assert.deepEqual(exportsOf(installed("package.json")),
+    exportsOf(new URL("../../../package.json", import.meta.url)));
 });
 
 test("it depends on nothing and runs nothing when it is installed", () => {
