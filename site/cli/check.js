@@ -4,7 +4,9 @@ import { existsSync, realpathSync } from "node:fs";
 import { normalize, resolve } from "node:path";
 import { parseArgs } from "node:util";
 
+import { isByProduct, repeatsPages } from "./built-site.js";
 import { checkElement } from "./elements.js";
+import { checkEntryScripts } from "./entry-scripts.js";
 import {
   CHECKED, LESSON_TAG, decodePage, filesIn, isFolder, readBytes, reasonOf, taggedFileBehind,
 } from "./files.js";
@@ -43,10 +45,15 @@ Checks scripts (NAME.klog) with their golden files (NAME.txt, NAME.th.txt), and 
 MDX, HTML or JSX each <klog-quote>, <klog-playground>, <klog-demo> and fenced klog script. FILES
 may be folders.
 
+On an HTML page with lessons, it also checks that <script src> leads to klog-demo.js, and that
+the script's other files are beside it. Check the built site for that:
+
+  kaen-log check --strict dist --base-url /course/
+
   --strict        fail on a warning too
   --update        correct the numbers in stale quotes, and fill empty ones with the output
-  --root DIR      the folder that is served at the base URL, for a src, expected or poster that
-                  begins with /
+  --root DIR      the folder that is served at the base URL, for a script, src, expected or poster
+                  that begins with / (default: any folder above the page)
   --base-url URL  where the site is served, such as /course/ (default /)
 
 The exit status is 1 if something is wrong or there is nothing to check, and 2 for a wrong
@@ -75,7 +82,8 @@ export async function check(engine, args) {
   const report = new Report((line) => process.stderr.write(`${line}\n`));
   const context = { engine, report, site, parts: new Set(), runs: new Map(), updates: !!update };
   const isScript = (/** @type {string} */ file) => /\.klog$/i.test(file);
-  for (const file of [...files.filter((each) => !isScript(each)), ...files.filter(isScript)]) {
+  const pages = files.filter((file) => !isScript(file) && (named.has(file) || !repeatsPages(file)));
+  for (const file of [...pages, ...files.filter(isScript)]) {
     try {
       if (isFolder(file)) warnOfLink(report, file, files);
       else if (!named.has(file) && !CHECKED.test(file)) await warnOfUnknownKind(context, file);
@@ -100,7 +108,7 @@ export async function check(engine, args) {
 function readCommand(args) {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options: {
     strict: { type: "boolean" }, root: { type: "string" }, help: { type: "boolean", short: "h" },
-    update: { type: "boolean" }, "base-url": { type: "string", default: "/" },
+    update: { type: "boolean" }, "base-url": { type: "string" },
   } });
   if (positionals.length === 0 && !values.help) throw new Error("missing FILES");
   const files = positionals.flatMap((path) => {
@@ -111,9 +119,11 @@ function readCommand(args) {
       throw new Error(`${path}: ${reasonOf(error)}`, { cause: error });
     }
   });
+  const url = values["base-url"];
+  const site = { root: values.root, base: basePathOf(url ?? "/"), isBaseGiven: url !== undefined,
+    origin: URL.parse(url ?? "")?.origin };
   return { ...values, files: [...new Set(files.map(normalize))],
-    named: new Set(positionals.map(normalize)),
-    site: { root: values.root, base: basePathOf(values["base-url"]) } };
+    named: new Set(positionals.map(normalize)), site };
 }
 
 /**
@@ -142,8 +152,14 @@ function warnOfLink(report, link, files) {
 /** @type {(context: Context, file: string) => Promise<void>} */
 async function warnOfUnknownKind({ engine, report }, file) {
   const text = await decodePage(engine, readBytes(file));
-  report.warn({ file, line: lineAt(text, text.search(LESSON_TAG)) }, "not checked, because this " +
-    "kind of file is unknown: check the built page, or name the file to have it read as HTML");
+  const place = { file, line: lineAt(text, text.search(LESSON_TAG)) };
+  if (isByProduct(file)) {
+    report.noteOnce("by-products", place,
+      "not checked: in a built site, the check reads the pages, but no scripts or data files");
+    return;
+  }
+  report.warn(place, "not checked, because this kind of file is unknown: check the built page, " +
+    "or name the file to have it read as HTML");
 }
 
 /**
@@ -215,4 +231,5 @@ async function checkPage(context, file) {
     await checkElement(context, page, element);
   }
   await checkQuotes(context, page, lessons);
+  checkEntryScripts(context, page, [...elements, ...quotes]);
 }

@@ -13,6 +13,8 @@ import { callDecode } from "../runtime/calls.js";
  * @typedef {object} Site
  * @property {string | undefined} root the folder that is served at the base
  * @property {string} base the path of the base URL, with a slash at each end
+ * @property {boolean} [isBaseGiven] the author has named it; otherwise the base is /
+ * @property {string | undefined} [origin] of the base URL, if that is a whole URL
  */
 
 /** More than the engine's largest output, so that an endless file ends. */
@@ -96,6 +98,9 @@ export function filesIn(path) {
 /** @param {string} path */
 export const isFolder = (path) => existsSync(path) && statSync(path).isDirectory();
 
+/** @param {string} path */
+export const isFile = (path) => existsSync(path) && statSync(path).isFile();
+
 /**
  * Returns a file with a lesson's tag that only a link to a folder leads to, if there is one.
  * @param {string} link
@@ -136,7 +141,7 @@ function hasLessonTag(file) {
  * Returns the folder of a file, and those above it.
  * @param {string} file
  */
-function foldersAbove(file) {
+export function foldersAbove(file) {
   const folders = [];
   for (let at = resolve(file); at !== dirname(at);) folders.push(at = dirname(at));
   return folders;
@@ -187,7 +192,7 @@ export function fileAt(url, page, { root, base }) {
   const candidates = isAbsolute && root !== undefined ? [join(root, path)]
     : foldersAbove(page).flatMap((folder) => PUBLIC.map((name) =>
       join(folder, name, isAbsolute ? "" : relative(folder, dirname(page)), path)));
-  const found = candidates.find((each) => existsSync(each) && statSync(each).isFile());
+  const found = candidates.find(isFile);
   return found === undefined ? null : relative("", found);
 }
 

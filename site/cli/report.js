@@ -11,6 +11,8 @@ export class Report {
     this.print = print;
     /** @type {Set<string>} a script may be checked as a file and as the src of a lesson */
     this.printed = new Set();
+    /** @type {Set<string>} the subjects of noteOnce */
+    this.noted = new Set();
     this.errors = 0;
     this.warnings = 0;
     this.checked = { "script": 0, "golden file": 0, "playground": 0, "incident": 0, "demo": 0,
@@ -33,6 +35,15 @@ export class Report {
    */
   note(place, message) {
     this.add(place, `note: ${message}`);
+  }
+
+  /**
+   * Prints a note that would be the same for many files, at the first of them.
+   * @type {(subject: string, place: Place, message: string) => void}
+   */
+  noteOnce(subject, place, message) {
+    if (!this.noted.has(subject)) this.note(place, message);
+    this.noted.add(subject);
   }
 
   /** @private @type {(place: Place, message: string) => boolean} */
