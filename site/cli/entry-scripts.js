@@ -2,6 +2,7 @@
 
 import { dirname, join } from "node:path";
 
+import { builtFolderOf } from "./built-site.js";
 import { locateScript } from "./entry-location.js";
 import { isFile, readBytes } from "./files.js";
 import { descendants, parsePage } from "./html.js";
@@ -49,9 +50,9 @@ export function checkEntryScripts({ report, site }, { file, text }, lessons) {
     } else if (location.kind === "missing") {
       report.error(place, `${script} names no file: correct it, or add its folder to the site ` +
         "with kaen-log copy, and build again");
-    } else if (location.kind === "unknown") {
-      report.noteOnce(src, place, `${script} is not checked, because its file is not among ` +
-        "these: check the built site with --base-url, after kaen-log copy");
+    } else if (location.kind === "unknown" && (site.isBaseGiven || builtFolderOf(file))) {
+      report.noteOnce(src, place, `${script} is not checked, because its file was not found: ` +
+        "unless your build or another site supplies it, add it with kaen-log copy");
     }
   }
 }

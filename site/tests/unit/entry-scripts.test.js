@@ -117,6 +117,7 @@ test("where the script may come from elsewhere, there is only a note", () => {
     ["the base is unknown", { "dist/a.html": absolute }, NO_BASE],
     ["a site above has it", { "dist/a.html": html("../kaen-log/klog-demo.js") }, NO_BASE],
   ]) assert.match(messages(files, site), NOT_CHECKED, story);
+  assert.equal(messages({ "src/a.html": absolute }, NO_BASE), "", "a source, checked as one");
 });
 
 test("a source finds the script in its static folder, and a book in the site around it", () => {
