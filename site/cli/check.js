@@ -51,7 +51,7 @@ the script's other files are beside it. Check the built site for that:
   kaen-log check --strict dist --base-url /course/
 
   --strict        fail on a warning too
-  --update        correct the numbers in stale quotes, and fill empty ones with the output
+  --update        correct the numbers in stale quotes, and fill in missing output
   --root DIR      the folder that is served at the base URL, for a script, src, expected or poster
                   that begins with / (default: any folder above the page)
   --base-url URL  where the site is served, such as /course/ (default /)
