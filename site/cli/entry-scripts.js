@@ -4,12 +4,13 @@ import { dirname, join } from "node:path";
 
 import { builtFolderOf } from "./built-site.js";
 import { locateScript } from "./entry-location.js";
-import { isFile, readBytes } from "./files.js";
+import { fileAt, isFile, readBytes } from "./files.js";
 import { descendants, parsePage } from "./html.js";
 import { contains } from "./lines.js";
 import { lineAt } from "./page.js";
 
 /** @import { Context, Page } from "./check.js" */
+/** @import { Site } from "./files.js" */
 /** @import { Node } from "./html.js" */
 /** @import { Report } from "./report.js" */
 
@@ -50,11 +51,22 @@ export function checkEntryScripts({ report, site }, { file, text }, lessons) {
     } else if (location.kind === "missing") {
       report.error(place, `${script} names no file: correct it, or add its folder to the site ` +
         "with kaen-log copy, and build again");
-    } else if (location.kind === "unknown" && (site.isBaseGiven || builtFolderOf(file))) {
-      report.noteOnce(src, place, `${script} is not checked, because its file was not found: ` +
-        "unless your build or another site supplies it, add it with kaen-log copy");
+    } else if (location.kind === "unknown" && isFinished && looksServed(src, file, site)) {
+      report.warn(place, `${script} was not found: add it with kaen-log copy, or check the built ` +
+        "page if your build supplies it");
     }
   }
+}
+
+/**
+ * Reports whether a whole document is likely to be served as it is. A source may name a script by a
+ * path from the site's root, which only its build has.
+ * @type {(src: string, file: string, site: Site) => boolean}
+ */
+function looksServed(src, file, { root, isBaseGiven }) {
+  if (!src.startsWith("/") || builtFolderOf(file)) return true;
+  const isInStaticFolder = fileAt(src, file, { root: undefined, base: "/" }) !== null;
+  return (Boolean(isBaseGiven) || root !== undefined) && !isInStaticFolder;
 }
 
 /** @param {Node} node */

@@ -46,7 +46,7 @@ function messages(files, site = COURSE) {
 const inSite = (folder, text, site) => messages({ [`${folder}/ch/one.html`]: text,
   [`${folder}/index.html`]: "", [`${folder}/kaen-log/klog-demo.js`]: "" }, site);
 
-const NOT_CHECKED = /^note: the script .* is not checked[^\n]*$/;
+const NOT_FOUND = /^warning: the script .* was not found[^\n]*$/;
 
 for (const folder of ["dist", "www"]) {
   test(`in ${folder}, a URL that leads to the script passes`, () => {
@@ -99,7 +99,7 @@ test("a built site without the script is an error, although its sources have one
   }
 });
 
-test("where the script may come from elsewhere, there is only a note", () => {
+test("where the script may come from elsewhere, there is only a warning", () => {
   const absolute = html("/course/kaen-log/klog-demo.js");
   const relative = html("kaen-log/klog-demo.js");
   const copy = { "kaen-log/klog-demo.js": "", "index.html": "" };
@@ -109,15 +109,18 @@ test("where the script may come from elsewhere, there is only a note", () => {
     ["a chapter is called build", { "src/build/a.html": absolute }],
     ["an unusual static folder", { "a.html": absolute, "assets/kaen-log/klog-demo.js": "" }],
     ["the build moves it", { "src/a.html": relative, "kaen-log/klog-demo.js": "" }],
+    ["the origin's sites share it", { "dist/a.html": html("/kaen-log/klog-demo.js") }],
+    ["the base is unknown", { "dist/a.html": absolute }, NO_BASE],
+    ["a site above has it", { "dist/a.html": html("../kaen-log/klog-demo.js") }, NO_BASE],
+    ["a plain page", { "a.html": relative }, NO_BASE],
+  ]) assert.match(messages(files, site), NOT_FOUND, story);
+  for (const [story, files, site] of [
+    ["a source, checked as one", { "src/a.html": absolute }, NO_BASE],
     ["Vite adds the base", { "index.html": html("/kaen-log/klog-demo.js"),
       "public/kaen-log/klog-demo.js": "" }],
     ["front matter", { "ch/a.html": `---\npermalink: /a.html\n---\n${relative}`, ...copy }],
     ["a layout", { "ch/a.html": `${relative}{{ content }}`, ...copy }],
-    ["the origin's sites share it", { "dist/a.html": html("/kaen-log/klog-demo.js") }],
-    ["the base is unknown", { "dist/a.html": absolute }, NO_BASE],
-    ["a site above has it", { "dist/a.html": html("../kaen-log/klog-demo.js") }, NO_BASE],
-  ]) assert.match(messages(files, site), NOT_CHECKED, story);
-  assert.equal(messages({ "src/a.html": absolute }, NO_BASE), "", "a source, checked as one");
+  ]) assert.equal(messages(files, site), "", story);
 });
 
 test("a source finds the script in its static folder, and a book in the site around it", () => {
