@@ -1,13 +1,13 @@
 import starlight from "@astrojs/starlight";
-import { defineConfig } from "astro/config";
 
-const base = "/course";
+const base = "/course/"; // "/" at the root of a site
+const src = base + "kaen-log/klog-demo.js";
 
-export default defineConfig({
+export default {
   site: "https://school.example",
   base,
   integrations: [starlight({
     title: "Logs for beginners",
-    head: [{ tag: "script", attrs: { src: `${base}/kaen-log/klog-demo.js`, defer: true } }],
+    head: [{ tag: "script", attrs: { src, defer: true } }],
   })],
-});
+};
