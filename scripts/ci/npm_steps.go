@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -47,7 +48,7 @@ func (s *session) generatorTests() error {
 	if err := errors.Join(s.require(hugo), s.require(pandoc)); err != nil {
 		return err
 	}
-	if err := s.installMkDocs(); err != nil {
+	if err := errors.Join(s.installMkDocs(), s.installMdBook()); err != nil {
 		return err
 	}
 	return s.inFullTier().onSite("test:generators", chromium)
@@ -64,6 +65,19 @@ func (s *session) installMkDocs() error {
 	}
 	return s.installInVenv(filepath.Join(s.root, ".build", "tools", "mkdocs"),
 		"--requirement=site/tests/ways/material/requirements.txt")
+}
+
+// installMdBook builds mdBook where site/tests/support/ways.js looks for it, unless it is on the
+// PATH. Cargo does nothing if that version is there, and a debug build compiles fastest.
+func (s *session) installMdBook() error {
+	if onPath("mdbook")(s) {
+		return nil
+	}
+	if !onPath("cargo")(s) {
+		return fmt.Errorf("%w: install mdBook, or Rust to build it", errMissingTool)
+	}
+	return s.show(program("cargo", "install", "--quiet", "--locked", "--debug",
+		"--root="+filepath.Join(s.root, ".build", "tools", "mdbook"), "mdbook@0.5.4"))
 }
 
 // installTests compiles as a release does: without -trimpath, Go could cache nothing of the

@@ -23,6 +23,9 @@ async function guide(page, site, lang) {
   return { code, files };
 }
 
+/** Returns the script tag of the quick start's page. */
+const scriptIn = (code) => /^<script .*/m.exec(code("<!doctype html>"))[0];
+
 const pageWith = (lang, ...code) => `<!doctype html>
 <html lang="${lang}"><meta charset="utf-8"><title>My lesson</title>
 <h1>My lesson</h1>
@@ -45,12 +48,12 @@ for (const lang of ["th", "en"]) {
     }
     add("style.css", code("::part(run)"));
     add("mine.js", `${code("// mine.js")}\ndocument.title = demo.state;`);
-    const script = code('src="kaen-log/');
+    const script = scriptIn(code);
     const presetTag = code('preset="retry"').split("\n").at(-1); // without its script tag
     const seen = await watch(page, mine.url);
     await page.goto(add("index.html", pageWith(lang, '<link rel="stylesheet" href="style.css">',
       script, presetTag, code("--idempotent"), code('id="duplicate"'),
-      code('setup="producer till"'), code("<klog-demo "))));
+      code('"lazy" setup="producer till"'), code("<klog-demo "))));
 
     const [preset, own, exercise, guided] = [0, 1, 2, 3].map((at) => playgroundOn(page, lang, at));
     await preset.press("drop-ack");
@@ -72,7 +75,7 @@ for (const lang of ["th", "en"]) {
     await expect(status).toHaveText(identical(lang));
     await expect(page.getByRole("alert")).toHaveCount(0);
 
-    const quote = code("<klog-quote ").replace("```text", "<pre>").replace("```", "</pre>");
+    const quote = code("klog dedup-demo").replace("```text", "<pre>").replace("```", "</pre>");
     await page.goto(add("index.html", pageWith(lang, script, quote)));
     await page.getByRole("button", { name: "Run" }).click();
     await expect(page.getByRole("status")).toHaveText(pattern(lang, "quote.same"));
@@ -120,7 +123,7 @@ test("a policy of nonces needs only what the guide says", async ({ page, site, o
   const { code } = await guide(page, site, "en");
   const policy = "default-src 'none'; script-src 'nonce-bm9uY2U' 'wasm-unsafe-eval'; "
     + "connect-src 'self'; worker-src 'self'";
-  const script = code('src="kaen-log/').replace("<script", '<script nonce="bm9uY2U"')
+  const script = scriptIn(code).replace("<script", '<script nonce="bm9uY2U"')
     .replace("kaen-log/", "../embed/");
   const seen = await watch(page, mine.url);
   await page.goto(put(mine, "lesson/index.html", pageWith("en", script, code("<klog-demo ")),

@@ -11,7 +11,7 @@ import { demoOn, identical } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
 import { test } from "../support/ways-hosts.js";
-import { copied, filesOf, installGenerators, projectOf, run, tool, withViteDev }
+import { filesOf, installGenerators, projectOf, run, tool, withViteDev }
   from "../support/ways.js";
 
 test.describe.configure({ mode: "default" }); // the tools are installed once
@@ -77,7 +77,7 @@ async function checkBuild(page, author, build) {
     Object.assign(element, { goal: null, preset: "cluster", loading: "eager" }));
   await expect(page.locator(".timeline")).toBeVisible();
 
-  author.deploy("/", copied());
+  author.deploy("/", filesOf(join(dist, "embed"), "kaen-log/"));
   author.requests.length = 0;
   await useAll(page, `${author.origin}/course/?copied`, "url");
   expect(author.requests).toEqual(expect.arrayContaining([WASM, WORKER]));

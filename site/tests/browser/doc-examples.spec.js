@@ -5,7 +5,6 @@ import { readdirSync } from "node:fs";
 
 import { expect } from "@playwright/test";
 
-import { replayWith } from "../support/compat.js";
 import { golden } from "../support/dist.js";
 import { exampleIn, readDoc } from "../support/doc-examples.js";
 import { bytesOf, elementOn, folder, put, test } from "../support/element.js";
@@ -102,12 +101,6 @@ test("the guide's cluster plays its steps, also with <strong> labels", async ({ 
   await element.getByRole("listitem").getByRole("button", { name: /Wait$/ }).click();
   await expect.poll(async () => (await commandsOf(element))?.slice(-3))
     .toEqual(["kill A", "wait 4s", "wait 10s"]);
-});
-
-test("the guide's incident is solved by its change", async ({ page, site }) => {
-  const { element } = await openLesson({ page, site }, exampleIn(AUTHORS, 'id="slow-mailer"'));
-  await replayWith(element, [{ label: "The mailer's speed", to: "10 a second" }]);
-  await expect(element).toHaveJSProperty("state", "solved");
 });
 
 test("the guide's script from a file prints its expected transcript", async ({ page, site }) => {

@@ -12,9 +12,9 @@ import { copied, installGenerators, pinned, tool } from "../support/ways.js";
 const SCRIPT = '<script src="kaen-log/klog-demo.js"></script>';
 
 async function open(page, author, html, files = []) {
-  author.deploy("/", new Map([...copied(), ...files, ["index.html",
+  author.deploy("/course/", new Map([...copied(), ...files, ["index.html",
     Buffer.from(`<!doctype html><html lang="en"><meta charset="utf-8">${html}`)]]));
-  await page.goto(author.origin);
+  await page.goto(`${author.origin}/course/`);
 }
 
 const mkdocs = readFileSync(`${pinned("ways/")}mkdocs/index.html`, "utf8");

@@ -47,6 +47,7 @@ test.describe("MDX @generator", () => {
       const text = readFileSync(new URL(`../../${guide}`, import.meta.url), "utf8");
       const examples = [...text.matchAll(/^```\w*\n([^]*?)^```/gm)].map(([, code]) => code)
         .filter((code) => /^\s*</.test(code))
+        .filter((code) => !/^<!doctype|\{\{ /.test(code)) // a whole page, or a template
         .filter((code) => code !== INCIDENT); // the manual says that it needs a change for MDX
       expect(examples.length).toBeGreaterThan(0);
       for (const example of examples) {

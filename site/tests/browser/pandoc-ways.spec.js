@@ -9,6 +9,8 @@ import { elementCode } from "../../ui/embed-this/code.js";
 import { readIncident } from "../../ui/incident/markup.js";
 import { readLesson } from "../../ui/source/lesson.js";
 import { replayWith } from "../support/compat.js";
+import { exampleIn } from "../support/doc-examples.js";
+import { EXAMPLE as INCIDENT } from "../support/incident.js";
 import { essenceOf, markupsIn } from "../support/lesson-essence.js";
 import { playgroundOf } from "../support/playground.js";
 import { copied } from "../support/ways.js";
@@ -65,15 +67,15 @@ test.describe("Pandoc @generator", () => {
     await expectSameLessons({ page, author }, codes);
   });
 
-  test("the guide's exercise and incident are solved in one page", async ({ page, author }) => {
-    const lessons = examplesIn(GUIDES[0]).filter((code) => code.includes('slot="goal"'));
+  test("an exercise and an incident are solved in one page", async ({ page, author }) => {
+    const lessons = [exampleIn(`site/${GUIDES[0]}`, 'id="duplicate"'), INCIDENT];
     await expectSameLessons({ page, author }, lessons);
     const exercise = playgroundOf(page.locator("#duplicate"));
     await exercise.press("retry");
     await expect(exercise.status).toHaveText(exercise.t("play.solved"));
-    const incident = page.locator("#slow-mailer");
+    const incident = page.locator("#late-receipts");
     await incident.scrollIntoViewIfNeeded();
-    await replayWith(incident, [{ label: "The mailer’s speed", to: "10 a second" }]);
+    await replayWith(incident, [{ label: "Mailers", to: "2" }]);
     await expect(incident).toHaveJSProperty("state", "solved");
   });
 });

@@ -85,12 +85,12 @@ async function expectVerdicts(page, name) {
 
 /**
  * Checks that `kaen-log check` accepts the good page, and names the changed line of the stale one.
- * @param {string} dir
- * @param {string} path the pages' path below `dir`, with NAME for the name
+ * @param {QuoteSite} site
+ * @param {string} path the pages' path below the site's folder, with NAME for the name
  */
-function expectCheckAgrees(dir, path) {
+function expectCheckAgrees({ dir, base }, path) {
   const check = (/** @type {string} */ file) => spawnSync(process.execPath,
-    [join(dist, "embed", "klog-cli.mjs"), "check", "--strict", file],
+    [join(dist, "embed", "klog-cli.mjs"), "check", "--strict", "--base-url", base, file],
     { cwd: dir, encoding: "utf8", timeout: MINUTE });
 
   const good = check(path.replace("NAME", "good"));
@@ -124,9 +124,9 @@ async function expectQuotesWork(page, host, site) {
     });
   }
   await test.step("check the built pages",
-    () => expectCheckAgrees(site.dir, join(site.output, site.page)));
+    () => expectCheckAgrees(site, join(site.output, site.page)));
   if (site.hasTagsInSource) {
-    await test.step("check the source", () => expectCheckAgrees(site.dir, site.source));
+    await test.step("check the source", () => expectCheckAgrees(site, site.source));
   }
 }
 

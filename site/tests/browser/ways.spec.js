@@ -2,7 +2,7 @@
 // authors would, and read as readers do. In Chromium alone: what differs between browsers is
 // looked at elsewhere, and here it is what generators make of a tag and of a folder.
 
-import { cpSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
@@ -15,9 +15,9 @@ import { pattern } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
 import { isExhaustive } from "../support/tier.js";
 import { test } from "../support/ways-hosts.js";
-import { blog, book, filledIn } from "../support/ways-out.js";
-import { buildByHugo, buildByNpm, copied, copyOf, examples, filesOf, installGenerators, markdown,
-  pinned } from "../support/ways.js";
+import { blog, filledIn } from "../support/ways-out.js";
+import { buildByNpm, buildByReadme, copied, examples, filesOf, installGenerators, pinned }
+  from "../support/ways.js";
 
 /** @import { FrameLocator, Page } from "@playwright/test" */
 /** @import { Build, Host } from "../support/deploy.js" */
@@ -65,7 +65,7 @@ async function deployed(page, host, root, build, ...others) {
 const TEXT = /The broker has the batch already/;
 
 test("plain HTML, the folder beside it", async ({ page, author }) => {
-  const files = new Map([...filesOf(join(examples, "plain")), ...copied()]);
+  const files = filesOf(await buildByReadme("plain"));
   const seen = await deployed(page, author, "/a/lesson/", files);
   await page.goto(`${author.origin}/a/lesson/`);
   await tryOut(page, TEXT, author);
@@ -78,8 +78,7 @@ test("plain HTML, the folder beside it", async ({ page, author }) => {
 });
 
 test("plain HTML on a disk @smoke", async ({ page }) => {
-  const folder = copyOf("plain");
-  cpSync(join(dist, "embed"), join(folder, "kaen-log"), { recursive: true });
+  const folder = await buildByReadme("plain");
   const seen = await watch(page, pathToFileURL(folder).href);
   for (const [name, text] of /** @type {[string, RegExp][]} */ ([["index.html", TEXT],
     ["one-file.html", /The broker keeps every whole batch/]])) {
@@ -122,7 +121,8 @@ test("a sandboxed frame, on a server that lets nobody read @smoke",
 
 test("Hugo @generator", async ({ page, author }) => {
   test.setTimeout(5 * MINUTE);
-  const seen = await deployed(page, author, "/course/", await buildByHugo());
+  const build = filesOf(join(await buildByReadme("hugo"), "public"));
+  const seen = await deployed(page, author, "/course/", build);
   await page.goto(`${author.origin}/course/lessons/plain/`);
   expect(author.requests.filter((path) => path.includes("/kaen-log/"))).toEqual([]);
   await page.goto(`${author.origin}/course/lessons/lost/`);
@@ -172,9 +172,13 @@ test.describe("generators from npm @generator", () => {
     await expect.poll(() => page.workers()).toHaveLength(1);
     expect(seen).toEqual([]);
   });
+});
 
-  test("mdBook: chapters, and all of them on the page to print", async ({ page, author }) => {
-    const seen = await deployed(page, author, "/course/", book(await markdown()));
+test.describe("mdBook @generator", () => {
+  const book = async () => filesOf(join(await buildByReadme("mdbook"), "book"));
+
+  test("chapters, and all of them on the page to print", async ({ page, author }) => {
+    const seen = await deployed(page, author, "/course/", await book());
     await page.goto(`${author.origin}/course/lessons/lost.html`);
     await tryOut(page, TEXT, author);
     await expect.poll(() => page.workers()).toHaveLength(1);
@@ -188,8 +192,8 @@ test.describe("generators from npm @generator", () => {
     expect(seen).toEqual([]);
   });
 
-  test("mdBook: arrows in a flag's field turn no page", async ({ page, author }) => {
-    await deployed(page, author, "/course/", book(await markdown()));
+  test("arrows in a flag's field turn no page", async ({ page, author }) => {
+    await deployed(page, author, "/course/", await book());
     await page.goto(`${author.origin}/course/lessons/lost.html`);
     const { flags, flag, run, status } = elementOn(page);
     await flags.click();
@@ -226,8 +230,8 @@ test.describe("larger generators from npm @generator", () => {
   test("VitePress", async ({ page, author }) => {
     test.setTimeout(10 * MINUTE);
     const build = await buildByNpm("vitepress", "docs/.vitepress/dist");
-    const seen = await deployed(page, author, "/", build);
-    await page.goto(`${author.origin}/exercise.html`);
+    const seen = await deployed(page, author, "/course/", build);
+    await page.goto(`${author.origin}/course/exercise.html`);
     const play = playgroundOf(page.locator("klog-playground"));
     await play.script.fill("send tea\ncrash\n");
     await expect(play.status).toHaveText(play.t("play.solved"));

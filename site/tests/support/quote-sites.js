@@ -1,14 +1,14 @@
 // Builds the chapter of quote-chapter.js with each site generator. Each site has the generator's
 // usual highlighter, with line numbers and copy buttons, and loads nothing from another origin.
 
-import { cpSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { mkdirSync, renameSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { dist } from "./dist.js";
 import { makeFolder } from "./pack.js";
 import { chapters } from "./quote-chapter.js";
-import { copyOf, projectOf, run } from "./ways.js";
+import { blocksOf, rowOf, write } from "./ways-guide.js";
+import { copyElements, copyOf, projectOf, run } from "./ways.js";
 
 /** @import { Dialect } from "./quote-chapter.js" */
 
@@ -27,17 +27,6 @@ import { copyOf, projectOf, run } from "./ways.js";
 const MKDOCS = fileURLToPath(new URL("../../../.build/tools/mkdocs/bin/mkdocs", import.meta.url));
 
 /**
- * @param {string} dir
- * @param {string} name a path below `dir`, whose folders need not exist
- * @param {string} text
- */
-function write(dir, name, text) {
-  const file = join(dir, name);
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text);
-}
-
-/**
  * Writes both pages, and returns the fields of a QuoteSite that describe its source.
  * @param {string} dir
  * @param {string} source
@@ -48,14 +37,6 @@ function writeChapters(dir, source, dialect) {
     write(dir, source.replace("NAME", name), text);
   }
   return { dir, source, hasTagsInSource: !dialect.tag };
-}
-
-/**
- * Copies the element's files to the folder `kaen-log` in `dir`.
- * @param {string} dir
- */
-function copyElement(dir) {
-  cpSync(join(dist, "embed"), join(dir, "kaen-log"), { recursive: true });
 }
 
 /**
@@ -113,7 +94,7 @@ export default {
 `);
   // The example's prebuild script checks the pages, and would reject the stale one.
   await run(dir, "npm", "run", "build", "--ignore-scripts");
-  return { ...written, output: "docs/.vitepress/dist", page: "NAME.html", base: "/" };
+  return { ...written, output: "docs/.vitepress/dist", page: "NAME.html", base: "/course/" };
 }
 
 /** @returns {Promise<QuoteSite>} */
@@ -150,10 +131,10 @@ export async function buildMkDocs(origin) {
   const written = writeChapters(dir, "docs/NAME.md",
     { info: (language, title) => language + titleAttribute(title) });
   write(dir, "docs/index.md", "# Logs for beginners\n");
-  write(dir, "mkdocs.yml", `site_name: Logs for beginners
-site_url: ${origin}/course/
+  write(dir, "docs/klog.css", "");
+  write(dir, "guide.yml", blocksOf("en", "mkdocs")[0].text.replace("https://example.org", origin));
+  write(dir, "mkdocs.yml", `INHERIT: guide.yml
 theme:
-  name: material
   font: false
   features:
     - content.code.copy
@@ -165,11 +146,8 @@ markdown_extensions:
       line_spans: __span
       pygments_lang_class: true
   - pymdownx.superfences
-extra_javascript:
-  - kaen-log/klog-demo.js
-exclude_docs: kaen-log/README.md
 `);
-  copyElement(join(dir, "docs"));
+  copyElements(join(dir, rowOf("en", "MkDocs").dir));
   await generate(dir, process.env.MKDOCS || MKDOCS, "build", "--strict");
   return { ...written, output: "site", page: "NAME/index.html", base: "/course/" };
 }
@@ -189,7 +167,7 @@ lineNumbersInTable = ${lineNumbers === "table"}
 `);
   write(dir, "layouts/_default/single.html",
     `{{ define "main" }}\n{{ .Content }}\n${copyButtonScript("div.highlight")}{{ end }}\n`);
-  copyElement(join(dir, "static"));
+  copyElements(join(dir, rowOf("en", "Hugo").dir));
   await generate(dir, process.env.HUGO || "hugo");
   return { ...written, output: "public", page: "NAME/index.html", base: "/course/" };
 }
@@ -199,12 +177,13 @@ export async function buildPandoc() {
   const dir = makeFolder();
   const written = writeChapters(dir, "NAME.md",
     { info: (language) => `{.${language} .numberLines}` });
-  write(dir, "head.html",
-    `<script defer src="kaen-log/klog-demo.js"></script>\n${copyButtonScript("div.sourceCode")}`);
-  copyElement(join(dir, "public"));
+  const recipe = rowOf("en", "Pandoc");
+  write(dir, "head.html", `${recipe.script}\n${copyButtonScript("div.sourceCode")}`);
+  copyElements(join(dir, "public", recipe.dir));
+  mkdirSync(join(dir, "public", "part"));
   for (const name of ["good", "stale"]) {
     await generate(dir, process.env.PANDOC || "pandoc", "--standalone", "--metadata=lang:en",
-      "--include-in-header=head.html", `--output=public/${name}.html`, `${name}.md`);
+      "--include-in-header=head.html", `--output=public/part/${name}.html`, `${name}.md`);
   }
-  return { ...written, output: "public", page: "NAME.html", base: "/course/" };
+  return { ...written, output: "public", page: "part/NAME.html", base: "/course/" };
 }

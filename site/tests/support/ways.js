@@ -6,10 +6,11 @@ import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync,
   statSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { dist } from "./dist.js";
+import { runCommand } from "./command.js";
+import { exampleIn } from "./doc-examples.js";
 import { freePort } from "./free-port.js";
 import { install, makeFolder, pack } from "./pack.js";
 
@@ -20,18 +21,22 @@ export const examples = fileURLToPath(new URL("../../embed/examples/", import.me
 
 /**
  * The tools that build them: 150 MB pinned by a lock file, and 500 MB pinned to a date, which take
- * minutes to install.
- * @typedef {"ways/" | "ways/large/"} Pins
+ * minutes to install. Workbox is pinned to a date too.
+ * @typedef {"ways/" | "ways/large/" | "ways/workbox/"} Pins
  */
 
 /** @param {Pins} pins */
 export const pinned = (pins) => fileURLToPath(new URL(`../${pins}`, import.meta.url));
+
+/** Where the test runner installs mdBook, if it is not on the PATH. */
+const MDBOOK = fileURLToPath(new URL("../../../.build/tools/mdbook/bin", import.meta.url));
 
 /** Builds tell nobody that they were made, and no setting of the tests' own reaches them. */
 const env = {
   ...Object.fromEntries(Object.entries(process.env)
     .filter(([name]) => !/^(npm_|NODE_|PLAYWRIGHT|PW_|TEST_)/i.test(name))),
   ASTRO_TELEMETRY_DISABLED: "1", CI: "true", NO_UPDATE_NOTIFIER: "1", NO_COLOR: "1",
+  PATH: process.env.PATH + delimiter + MDBOOK,
 };
 
 /**
@@ -98,15 +103,30 @@ export function installed() {
   return join(project, "node_modules", "kaen-log");
 }
 
+/** @type {string[]} */
+const temporary = [];
+process.on("exit", () => {
+  for (const dir of temporary) rmSync(dir, { recursive: true, force: true });
+});
+
+/**
+ * Makes a folder that is gone when the tests end.
+ * @param {string} name
+ * @param {string} above
+ */
+function folderIn(name, above) {
+  mkdirSync(above, { recursive: true });
+  const dir = mkdtempSync(join(above, `${name}-`));
+  temporary.push(dir);
+  return dir;
+}
+
 /**
  * A copy of an example, which is gone when the tests end.
  * @param {string} name
- * @param {string} [above] the folder that it is made in
  */
-export function copyOf(name, above = tmpdir()) {
-  mkdirSync(above, { recursive: true });
-  const dir = mkdtempSync(join(above, `${name}-`));
-  process.on("exit", () => rmSync(dir, { recursive: true, force: true }));
+export function copyOf(name) {
+  const dir = folderIn(name, tmpdir());
   cpSync(join(examples, name), dir, { recursive: true });
   return dir;
 }
@@ -123,8 +143,30 @@ export function filesOf(dir, below = "") {
     .map((name) => [below + name.replaceAll("\\", "/"), readFileSync(join(dir, name))]));
 }
 
+/**
+ * Runs `kaen-log copy`.
+ * @param {string} dir
+ */
+export function copyElements(dir) {
+  const { status, stderr } = runCommand(["copy", dir]);
+  if (status !== 0) throw new Error(stderr);
+  return dir;
+}
+
 /** The files that authors copy, in a folder `kaen-log`. */
-export const copied = () => filesOf(join(dist, "embed"), "kaen-log/");
+export const copied = () => filesOf(copyElements(folderIn("copy", tmpdir())), "kaen-log/");
+
+/**
+ * Returns a folder that has only the installed package.
+ * @param {Pins} [pins] the tools that it finds, if any
+ */
+export function emptyProject(pins) {
+  const dir = folderIn("project", pins ? join(shelf(pins), "sites") : tmpdir());
+  // With .bin, which has the package's command.
+  cpSync(join(installed(), ".."), join(dir, "node_modules"),
+    { recursive: true, verbatimSymlinks: true });
+  return dir;
+}
 
 /**
  * Returns a copy of an example that has the package installed and finds the pinned tools.
@@ -132,10 +174,20 @@ export const copied = () => filesOf(join(dist, "embed"), "kaen-log/");
  * @param {Pins} [pins]
  */
 export function projectOf(name, pins = "ways/") {
-  const dir = copyOf(name, join(shelf(pins), "sites"));
-  // With .bin, which has the package's command.
-  cpSync(join(installed(), ".."), join(dir, "node_modules"),
-    { recursive: true, verbatimSymlinks: true });
+  const dir = emptyProject(pins);
+  cpSync(join(examples, name), dir, { recursive: true });
+  return dir;
+}
+
+/**
+ * Returns a copy of an example that has no package.json, after the commands in its README.
+ * @param {"hugo" | "mdbook" | "plain"} name
+ */
+export async function buildByReadme(name) {
+  const dir = emptyProject();
+  cpSync(join(examples, name), dir, { recursive: true });
+  const commands = exampleIn(`site/embed/examples/${name}/README.md`, "kaen-log copy");
+  await run(dir, "sh", "-ec", commands.replace(/^hugo$/m, process.env.HUGO || "hugo"));
   return dir;
 }
 
@@ -150,8 +202,12 @@ export async function buildByNpm(name, output) {
   return filesOf(join(dir, output));
 }
 
-/** Returns the path of a file in a pinned package. */
-export const tool = (/** @type {string} */ path) => join(shelf("ways/"), "node_modules", path);
+/**
+ * Returns the path of a file in a pinned package.
+ * @param {string} path
+ * @param {Pins} [pins]
+ */
+export const tool = (path, pins = "ways/") => join(shelf(pins), "node_modules", path);
 
 /**
  * Runs Vite's dev server for the duration of `use`, which receives its origin.
@@ -173,20 +229,6 @@ export async function withViteDev(dir, base, use) {
   } finally {
     vite.kill();
   }
-}
-
-/** Builds the example for Hugo. */
-export async function buildByHugo() {
-  const dir = copyOf("hugo");
-  cpSync(join(dist, "embed"), join(dir, "static", "kaen-log"), { recursive: true });
-  try {
-    await run(dir, process.env.HUGO || "hugo");
-  } catch (error) {
-    if (!/ENOENT/.test(String(error))) throw error;
-    throw new Error("install Hugo (Debian: apt-get install hugo), or name it in HUGO",
-      { cause: error });
-  }
-  return filesOf(join(dir, "public"));
 }
 
 /** @typedef {{ render: (markdown: string) => string }} Markdown */

@@ -10,6 +10,8 @@ import { EXAMPLE as INCIDENT } from "../support/incident.js";
 import { text } from "../support/messages.js";
 import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";
+import { blocksOf, follow, rowOf, startingChapters, write } from "../support/ways-guide.js";
+import { emptyProject, examples, filesOf } from "../support/ways.js";
 
 /** The messages that the troubleshooting table explains. */
 const KEYS = ["error.missing", "error.html", "error.blocked", "error.blocked-html", "error.disk",
@@ -39,6 +41,38 @@ for (const lang of ["th", "en"]) {
       .flatMap((file) => Object.keys(JSON.parse(read(`presets/${file}`))));
     assert.deepEqual(listed.sort(), names.sort());
   });
+
+  test(`the generators' recipes are those of the examples that are built (${lang})`, () => {
+    const scriptIn = (id) => blocksOf(lang, id).find((it) => it.text.includes("klog-demo.js")).text;
+    for (const [name, script] of [
+      ["Docusaurus", rowOf(lang, "Docusaurus").script],
+      ["Eleventy", rowOf(lang, "Eleventy").script],
+      ["Hugo", scriptIn("hugo")],
+      ["mdBook", scriptIn("mdbook")],
+    ]) {
+      const example = [...filesOf(join(examples, name.toLowerCase())).values()].join("\n");
+      assert.ok(example.includes(`kaen-log copy ${rowOf(lang, name).dir}`), name);
+      assert.ok(example.includes(script), name);
+    }
+  });
+
+  ciTest(`the quick start fills in its empty quotes, as it shows (${lang})`, async () => {
+    const dir = emptyProject();
+    const blocks = blocksOf(lang, "start");
+    assert.match(await follow(dir, blocks), /^checked 1 quote.*: 0 errors, 0 warnings$/m);
+    const shown = blocks.find((block) => block.text.includes("\n…\n")).text;
+    const pattern = new RegExp(shown.split("…\n").map(RegExp.escape).join("[^]+"));
+    assert.match(readFileSync(join(dir, "chapter.md"), "utf8"), pattern);
+  });
+
+  ciTest(`the guide's scenarios are filled in, and then pass (${lang})`, () => {
+    const dir = makeFolder();
+    const chapters = [blocksOf(lang, "scenario")[0].text, ...startingChapters(lang)];
+    for (const [i, chapter] of chapters.entries()) write(dir, `${i}.md`, chapter);
+    assert.equal(runCommand(["check", "--update", "."], { cwd: dir }).status, 0);
+    const { stdout, stderr } = runCommand(["check", "--strict", "."], { cwd: dir });
+    assert.equal(stderr + stdout, "checked 10 quotes: 0 errors, 0 warnings\n");
+  });
 }
 
 ciTest("what our own documents quote of the demos is what the demos print", () => {
@@ -51,13 +85,14 @@ ciTest("what our own documents quote of the demos is what the demos print", () =
     // GitHub and the manual show no quotes, so the documents have tags only in their examples.
     const sessions = read(path)
       .match(/^```console\n\$ [^\n>|]*-demo\b[^\n>|]*\n[^]*?^```$/gm) ?? [];
-    const examples = read(path)
-      .match(/^( *```text\n[^`]*```|<pre>[^<]*<\/pre>)\s*<klog-quote.*/gm) ?? [];
-    writeFileSync(join(folder, `${index}-${basename(path)}`), [...examples,
+    // A block that begins with ">" is a scenario that is yet to be filled in.
+    const tagged = read(path)
+      .match(/^( *```text\n(?! *>)[^`]*```|<pre>(?!\n>)[^<]*<\/pre>)\s*<klog-quote.*/gm) ?? [];
+    writeFileSync(join(folder, `${index}-${basename(path)}`), [...tagged,
       ...sessions.map((block) => `${block}\n\n<klog-quote></klog-quote>`)].join("\n\n"));
   }
   const { stdout, stderr } = runCommand(["check", "."], { cwd: folder });
-  assert.equal(stderr + stdout, "checked 14 quotes: 0 errors, 0 warnings\n");
+  assert.equal(stderr + stdout, "checked 13 quotes: 0 errors, 0 warnings\n");
 });
 
 ciTest("the lessons in the guides pass kaen-log check, pasted into Markdown and MDX", () => {
@@ -72,6 +107,5 @@ ciTest("the lessons in the guides pass kaen-log check, pasted into Markdown and 
     return pages;
   });
   const { stdout, stderr } = runCommand(["check", ...files]);
-  const report = (stdout + stderr).replace(/^.*: note: .* solves the incident\n/gm, "");
-  assert.equal(report, "checked 28 playgrounds, 4 incidents: 0 errors, 0 warnings\n");
+  assert.equal(stdout + stderr, "checked 24 playgrounds: 0 errors, 0 warnings\n");
 });

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { golden } from "../support/dist.js";
@@ -107,36 +107,36 @@ ciTest("each call in the manual's table of the API returns what the table says",
 ciTest("kaen-log check prints what the manual shows", () => {
   const lesson = exampleIn(EXERCISES, 'id="power-cut"');
   write("lesson.html", lesson);
+  shell("cp node_modules/kaen-log/klog-demo.all.js .");
   assertSession(exampleIn(EXERCISES, "checked 1 playground: 0 errors"), 0);
   write("lesson.html", lesson.replace(/^ *fsync\n/m, ""));
   assertSession(exampleIn(EXERCISES, "checked 1 playground: 1 error"), 1);
-  write("chapter.md", exampleIn(AUTHORS, "<klog-quote ").replace(/(base_offset +)7/, "$199"));
+  write("chapter.md", exampleIn(AUTHORS, "klog dedup-demo").replace(/(base_offset +)7/, "$199"));
   assertSession(exampleIn(EXERCISES, "the quote is stale"), 1);
 });
 
-ciTest("the first steps of the README and of the guide check a quote", () => {
-  mkdirSync(join(project(), "kaen-log"));
-  shell("cp -RL node_modules/kaen-log/. kaen-log");
-  for (const path of ["README.md", "README.th.md", AUTHORS]) {
+ciTest("the READMEs' steps fill in a quote, and copy the script that they load", () => {
+  for (const path of ["README.md", "README.th.md"]) {
     write("chapter.md", exampleIn(path, "<klog-quote "));
-    assert.match(shell(exampleIn(path, "check --strict chapter.md")), /^checked 1 quote: 0 errors/);
+    shell(exampleIn(path, "check --update chapter.md"));
+    assert.match(read("chapter.md"), /^ +1 {2}null {2}tea$/m);
+    const [, script] = /src="\/course\/(.*?)"/.exec(exampleIn(path, "<script ")) ?? [];
+    assert.ok(existsSync(join(project(), "public", script)), script);
   }
 });
 
-ciTest("the guide's transcript passes the guide's check", () => {
+ciTest("the guide's transcript passes the check", () => {
   write("lesson.klog", "send tea\n");
   write("lesson.html", exampleIn(AUTHORS, 'expected="lesson.txt"'));
-  mkdirSync(join(project(), "docs"));
   shell(exampleIn(AUTHORS, "kaen-log play lesson.klog"));
   assert.match(read("lesson.txt"), /^> send tea\n/);
-  assert.match(shell(exampleIn(AUTHORS, "check lesson.html docs")), /: 0 errors, 0 warnings/);
+  assert.match(shell("npx --no-install kaen-log check lesson.html"), /: 0 errors, 0 warnings/);
 });
 
 ciTest("each example of kaen-log render draws a picture", () => {
   write("slide.html", exampleIn(SLIDES, "<section>"));
-  write("lesson.html", exampleIn(AUTHORS, "<klog-playground present>"));
   for (const [path, picture] of [["site/docs/install.md", "first.svg"], [SLIDES, "retry.svg"],
-    [SLIDES, "poster.svg"], [AUTHORS, "poster.svg"]]) {
+    [SLIDES, "poster.svg"]]) {
     shell(exampleIn(path, `> ${picture}`));
     assert.match(read(picture), /^<svg [^]*<\/svg>\n$/, `${picture} in ${path}`);
   }
