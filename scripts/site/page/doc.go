@@ -47,9 +47,7 @@
 //	:::references, :::glossary  the sources that the page cites; all terms
 //	:::route                    the lessons, levels and incidents of each part in pages.json
 //	:::downloads KIND … :::     this build's files of one kind, and how to use them (downloads.go)
-//	:::element [playground] LIST
-//	                            a table from site/embed/element.json, playground.json or quote.json;
-//	                            "files" and "others" list the element's files
+//	:::element files|others     the element's files, with their sizes
 //	:::script KINDS             the commands, options, settings, expectations or errors: the
 //	                            engine's table, joined with site/content/script/KINDS.json
 //	:::deeper                   the end of a lesson: the sections after it fold (deeper.go)

@@ -16,27 +16,9 @@ import (
 
 const demoJSON = "embed/element.json"
 
-// testElement is an element with two attributes, one of which has no default.
-const testElement = `{
-  "attributes": [
-    { "name": "demo", "type": "\"a\" | \"b\"", "default": "a",
-      "th": "เลือก **demo** ของ [batch](term:batch)", "en": "Which & why, see [here](#dedup)." },
-    { "name": "lang", "type": "string", "th": "ภาษา", "en": "The language." }
-  ],
-  "parts": [{ "name": "run", "th": "ปุ่ม", "en": "The button." }],
-  "states": []
-}
-`
-
 // withElement puts text before the first demo of the test site's first page.
 func withElement(text string) func(*testing.T, fstest.MapFS) {
-	return func(t *testing.T, site fstest.MapFS) {
-		site[demoJSON] = &fstest.MapFile{Data: []byte(testElement)}
-		site["embed/playground.json"] = &fstest.MapFile{Data: []byte(`{
-			"parts": [{"name": "log", "th": "log", "en": "The log."}],
-			"controls": [{"name": "undo", "th": "ย้อนกลับ", "en": "Undoes a step."}]}`)}
-		both("index", ":::golden 03-produce", text+"\n\n:::golden 03-produce")(t, site)
-	}
+	return both("index", ":::golden 03-produce", text+"\n\n:::golden 03-produce")
 }
 
 // withFiles are the assets of a build that has the element's files.
@@ -66,28 +48,6 @@ func renderWith(t *testing.T, text string, assets Assets) (th, en string) {
 	return string(pages["index.html"]), string(pages["en/index.html"])
 }
 
-func TestElementTablesHaveWhatIsWrittenInTheirLanguage_CI(t *testing.T) {
-	testtier.Require(t, testtier.CI)
-	th, en := renderWith(t, ":::element attributes\n\n:::element parts", testAssets)
-	wants(t, en, `<th scope="col">attribute</th><th scope="col">type</th>`+
-		`<th scope="col">default</th><th scope="col">description</th>`,
-		`<td data-label="attribute"><code lang="en" translate="no">demo</code></td>`,
-		`<code lang="en" translate="no">&quot;a&quot; | &quot;b&quot;</code>`,
-		`Which &amp; why, see <a href="#dedup">here</a>.</td>`,
-		`<td data-label="default">–</td><td data-label="description">The language.</td>`,
-		`<th scope="col">part</th><th scope="col">description</th></tr>`)
-	wants(t, th, `<strong>demo</strong>`, `glossary.html#term-batch`, `ภาษา</td>`)
-}
-
-func TestPlaygroundTablesHaveTheirOwnNames_CI(t *testing.T) {
-	testtier.Require(t, testtier.CI)
-	_, en := renderWith(t, ":::element parts\n\n:::element playground parts\n\n"+
-		":::element playground controls", testAssets)
-	wants(t, en, `aria-label="Table of part, description;`, "The button.",
-		`aria-label="klog-playground: Table of part, description;`, "The log.",
-		`<th scope="col">control</th>`, "Undoes a step.")
-}
-
 func TestFilesAreToldByTheNamesThatTheBuildGaveThem_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	text := ":::element files\n\nIt is {{embed:size klog-demo.js}}, then " +
@@ -111,27 +71,9 @@ func TestFilesAreToldByTheNamesThatTheBuildGaveThem_CI(t *testing.T) {
 
 func TestWhatElementsDoNotHaveIsRefused_CI(t *testing.T) {
 	testtier.Require(t, testtier.CI)
-	change := func(old, new string) func(*testing.T, fstest.MapFS) {
-		return func(t *testing.T, site fstest.MapFS) {
-			withElement(":::element attributes")(t, site)
-			edit(t, site, demoJSON, old, new)
-		}
-	}
 	checkFaults(t, []faultCase{
 		{"a table of nothing", withElement(":::element colours"), thIndex, ":::element",
-			`has no list "colours": it has attributes, parts, states`},
-		{"a table of none", withElement(":::element states"), thIndex, ":::element",
-			`no list "states"`},
-		{"a table without an element", both("index", ":::golden 03", ":::element parts\n\n:::golden 03"),
-			demoJSON, "", "file does not exist"},
-		{"one in a language only", change(`, "en": "The language."`, ""), demoJSON, `"name": "lang"`,
-			"a description in each language"},
-		{"one without a name", change(`"name": "lang",`, ""), demoJSON, `"type": "string"`,
-			"want a name"},
-		{"a link to nowhere", change("#dedup", "#nowhere"), demoJSON, "#nowhere",
-			"link to #nowhere"},
-		{"a spelling that the glossary is against", change("ภาษา", "แบตช์"), demoJSON,
-			`"name": "lang"`, `the glossary says "batch"`},
+			`unknown list "colours": use files or others`},
 		{"a table in one language", in(enIndex, ":::golden 03-produce",
 			":::element files\n\n:::golden 03-produce"), enIndex, ":::element",
 			"found :::element files"},
@@ -153,7 +95,7 @@ func TestAFileThatTheBuildDidNotMakeIsRefused(t *testing.T) {
 	}
 }
 
-// The page for authors names each flag of each demo, as an attribute.
+// The element's reference names each flag of each demo, as an attribute.
 func TestTheElementHasTheDemosFlagsAsAttributes(t *testing.T) {
 	src, err := os.ReadFile(filepath.Join(siteDir, demoJSON))
 	if err != nil {

@@ -150,7 +150,7 @@ func (l *layout) proseDirective(n *markdown.Directive) {
 	case "script":
 		l.add(n, block{html: l.scriptReference(n)})
 	case "element":
-		l.add(n, block{html: l.elementTable(n)})
+		l.add(n, block{html: l.fileTable(n)})
 	case "downloads":
 		l.add(n, block{html: l.downloadList(n)})
 	case "route":
