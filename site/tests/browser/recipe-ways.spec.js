@@ -114,7 +114,8 @@ async function expectWorksOffline(page, host, pathOf) {
 }
 
 for (const lang of ["en", "th"]) {
-  test(`the quick start runs from disk, at the root and under a sub-path (${lang}) @smoke`,
+  test(`the quick start runs from disk, at the root and under a sub-path (${lang})`,
+    { tag: lang === "en" ? "@smoke" : [] },
     async ({ page, author }) => {
       const dir = emptyProject();
       await follow(dir, blocksOf(lang, "start"));
