@@ -63,10 +63,15 @@ func (b *builder) packageFiles() error {
 
 // command bundles the package's command, with the names of the files that its `copy` writes.
 func (b *builder) command() []byte {
+	copied := defines{"__KLOG_COPIED__": b.copiedNames()}
+	return b.must(b.bundler.Command("cli/main.js", b.with(copied)))
+}
+
+// copiedNames lists the files of embed/ that an author publishes.
+func (b *builder) copiedNames() []string {
 	folder, err := b.assets.Embed.Folder()
 	b.record(err)
-	copied := defines{"__KLOG_COPIED__": append(folder, licenceFile, licences.FileName)}
-	return b.must(b.bundler.Command("cli/main.js", b.with(copied)))
+	return append(folder, licenceFile, licences.FileName)
 }
 
 // packed lists the files of embed/ that the package has: all but the script of the page for frames,

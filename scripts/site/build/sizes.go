@@ -21,12 +21,17 @@ func Sizes(ctx context.Context, root string, stdout io.Writer) error {
 		return err
 	}
 	engine := len(b.out[b.assets.Data["wasm"]]) + len(b.out[b.assets.Data["worker"]])
+	copied := 0
+	for _, name := range b.copiedNames() {
+		copied += len(b.out[embedDir+name])
+	}
 	for _, row := range []struct {
 		what           string
 		size, targetKB int64 // 0 for no target
 	}{
 		{"the chapters' engine, without HTTP compression", int64(engine), 2210},
 		{"an element's entry script, gzip", archive.GzipSize(b.out[embedDir+elementScript]), 23},
+		{"what an author publishes", int64(copied), 10_000},
 		{"the saved course", max(courseBytes(b.out, "th"), courseBytes(b.out, "en")), 9200},
 		{"the single-file course, gzip", archive.GzipSize(b.out[downloadsDir+singleName]), 4400},
 		{"the edge worker, gzip", edge, 0},
