@@ -3,8 +3,9 @@
 import { dirname, join } from "node:path";
 
 import { builtFolderOf } from "./built-site.js";
+import { RECORD } from "./copy-folder.js";
 import { locateScript } from "./entry-location.js";
-import { fileAt, isFile, readBytes } from "./files.js";
+import { fileAt, foldersAbove, isFile, readBytes } from "./files.js";
 import { descendants, parsePage } from "./html.js";
 import { contains } from "./lines.js";
 import { lineAt } from "./page.js";
@@ -37,7 +38,12 @@ export function checkEntryScripts({ report, site }, { file, text }, lessons) {
   const baseHref = active.find(({ tag, props }) => tag === "base" && "href" in props)?.props.href;
   const isFinished = DOCUMENT.test(text) && !TEMPLATE.test(text);
 
-  for (const { props, places, start } of active.filter(isEntryScript)) {
+  const entries = active.filter(isEntryScript);
+  if (entries.length === 0 && isFinished && needsEntryScript(file, active, site)) {
+    report.warn({ file, line: lineAt(text, lessons[0]?.start ?? 0) },
+      "this page does not load kaen-log/klog-demo.js: add a <script defer src> for it");
+  }
+  for (const { props, places, start } of entries) {
     const src = props.src?.trim() ?? "";
     if (TEMPLATE.test(src) || TEMPLATE.test(baseHref ?? "")) continue;
     const place = { file, line: lineAt(text, places.src ?? start) };
@@ -56,6 +62,17 @@ export function checkEntryScripts({ report, site }, { file, text }, lessons) {
         "page if your build supplies it");
     }
   }
+}
+
+/**
+ * Reports whether a whole document cannot be getting the elements from a bundle: its site has a
+ * copy of them, or it is served as it is, and has no script at all.
+ * @type {(file: string, nodes: Node[], site: Site) => boolean}
+ */
+function needsEntryScript(file, nodes, { isBaseGiven }) {
+  if (foldersAbove(file).some((folder) => isFile(join(folder, "kaen-log", RECORD)))) return true;
+  const isServed = isBaseGiven || builtFolderOf(file) !== undefined;
+  return isServed && !nodes.some(({ tag }) => tag === "script");
 }
 
 /**

@@ -44,9 +44,8 @@ export function readQuotes(page, lessons, blocks) {
   /** @type {PageQuote[]} */
   const quotes = [];
   for (const tag of lessons.quotes) {
-    const previous = quotes.at(-1);
     const notElement = whyNotElement(page, lessons, tag);
-    const { source, block, unread, isCommandKnown } = readQuote(blocks, tag, previous);
+    const { source, block, unread, isCommandKnown, previous } = readQuote(blocks, tag, quotes);
     const tagErrors = notElement ? [] : [...unclosed(tag, page.format), ...markupErrors(tag)];
     const isRefused = page.format.isMDX && mdxErrors(page, [tag]).length > 0;
     const followsMistake = previous?.isTagSound === false || lessons.unknown
@@ -62,10 +61,11 @@ export function readQuotes(page, lessons, blocks) {
 /**
  * @param {QuoteBlocks} blocks
  * @param {Node} tag
- * @param {PageQuote | undefined} previous
- * @returns {Pick<PageQuote, "source" | "block" | "unread" | "isCommandKnown">}
+ * @param {PageQuote[]} above
+ * @returns {Pick<PageQuote, "source" | "block" | "unread" | "isCommandKnown">
+ *   & { previous: PageQuote | undefined }} previous is the quote whose command it has inherited
  */
-function readQuote(blocks, tag, previous) {
+function readQuote(blocks, tag, above) {
   const computed = whyUnknown(tag);
   let unread = computed && `${computed}: check the built page`;
   /** @type {CodeBlock | null} */
@@ -76,7 +76,10 @@ function readQuote(blocks, tag, previous) {
     unread ||= block ? block.unread : FROM_TEMPLATE;
     return block ? textOf(block) : "";
   };
-  const readPrevious = () => {
+  /** @type {PageQuote | undefined} */
+  let previous;
+  const findPrevious = (/** @type {(source: Source) => boolean} */ isWanted) => {
+    previous = above.findLast(({ source }) => isWanted(source));
     if (previous?.isCommandKnown === false) {
       unread ||= "a template has the previous quote's command: check the built page";
     }
@@ -86,8 +89,9 @@ function readQuote(blocks, tag, previous) {
     return unread ? undefined : previous?.source;
   };
   const { run = null, setup = null } = computed ? {} : tag.props;
-  const source = readSource(t, { run, setup }, readBlock, readPrevious);
-  return { source, block, unread, isCommandKnown: !unread || source.commands.length > 0 };
+  const source = readSource(t, { run, setup }, readBlock, findPrevious);
+  const isCommandKnown = !unread || source.commands.length > 0;
+  return { source, block, unread, isCommandKnown, previous };
 }
 
 /** @type {(block: Pick<CodeBlock, "lines">) => string} */

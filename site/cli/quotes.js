@@ -49,7 +49,7 @@ export async function checkQuotes(context, page, lessons) {
     for (const { offset, message } of notes) report.note(at(offset), message);
     if (first) {
       const line = block?.lines[first.line - 1] ?? tag;
-      report.error(at(line.start), staleMessage(context, verdict));
+      report.error(at(line.start), staleMessage(context, quote, verdict));
     }
   }
   for (const { offset, message } of untagged) report.warn(at(offset), message);
@@ -82,8 +82,8 @@ export async function judgePage(context, page, lessons) {
   return { quotes, untagged, verdicts };
 }
 
-/** @type {(context: Context, verdict: Verdict) => string} */
-function staleMessage({ updates }, { mismatches, advice, edits }) {
+/** @type {(context: Context, quote: PageQuote, verdict: Verdict) => string} */
+function staleMessage({ updates }, { source }, { mismatches, advice, edits }) {
   const canUpdate = edits.length > 0 && !updates;
   if (canUpdate && mismatches.every(({ kind }) => kind === "no-lines")) {
     return "this command has no output under it: check with --update to fill it in";
@@ -93,7 +93,8 @@ function staleMessage({ updates }, { mismatches, advice, edits }) {
     return [isCutShort(mismatch) ? "" : `quoted:  ${showInvisibles(quoted)}`,
       printed === null ? "" : `printed: ${showInvisibles(printed)}`, mismatchNote(t, mismatch)];
   });
-  const remedy = canUpdate ? "correct it, or check with --update"
-    : "correct it or its command by hand";
+  let remedy = "correct it or its command by hand";
+  if (source.part && !advice) remedy = "correct it, or delete a command's output and use --update";
+  if (canUpdate) remedy = "correct it, or check with --update";
   return [`the quote is stale: ${remedy}`, ...details, advice].filter(Boolean).join("\n  ");
 }

@@ -25,8 +25,10 @@ import { emptyVerdict } from "./quote-verdicts.js";
  * @typedef {object} Scenario
  * @property {PageQuote[]} quotes
  * @property {QuotedScenario | Error} played or why its command line is invalid
- * @property {ScenarioPart | null} before the end of the scenario directly above it, if there is one
+ * @property {ScenarioPart | null} before the end of the scenario above it, if there is one
  */
+
+const AS_NEW = 'The quote is true as a new scenario: add run="klog play".';
 
 const t = translator("en");
 
@@ -40,10 +42,11 @@ const isWrong = ({ kind }) => kind !== "no-lines";
  * Plays each scenario of a page once.
  * @type {(context: Context, quotes: PageQuote[]) => Promise<Scenario[]>}
  */
-export async function playScenarios({ engine }, quotes) {
+export async function playScenarios({ engine }, all) {
+  const quotes = all.filter(({ source }) => isOfScenario(source));
   const scenarios = [];
   for (const [index, { source }] of quotes.entries()) {
-    if (source.isInherited || !isOfScenario(source)) continue;
+    if (source.isInherited) continue;
     const end = quotes.findIndex((each, i) => i > index && !each.source.isInherited);
     const own = quotes.slice(index, end < 0 ? undefined : end);
     const last = own.findLast((each) => each.source.part && !each.unread)?.source.part;
@@ -68,15 +71,18 @@ export async function judgeScenario(context, page, scenario, untagged) {
   /** @type {[PageQuote, Verdict][]} */
   const verdicts = [];
   const start = scenario.quotes[0]?.tag.start ?? 0;
-  // Once the script may not be the one that the author meant, no later number can be trusted.
-  let isDoubted = false;
+  // Below a quote that stays wrong, the script may not be the one that the author has meant.
+  let isAfterMistake = false;
   for (const quote of scenario.quotes.filter(({ unread }) => !unread)) {
     const verdict = await judgeQuote(context, page, scenario, quote);
     if (untagged.some((offset) => start < offset && offset < quote.tag.start)) {
       verdict.advice ||= "A block above it has no tag, so the commands there have not run.";
     }
-    isDoubted ||= verdict.advice !== "" || !quote.isTagSound;
-    verdicts.push([quote, isDoubted ? { ...verdict, edits: [] } : verdict]);
+    if (isAfterMistake) verdict.advice ||= "Correct the earlier quotes of its scenario first.";
+    if (verdict.advice || !quote.isTagSound) verdict.edits = [];
+    isAfterMistake ||= !quote.isTagSound || verdict.errors.length > 0
+      || verdict.edits.length < verdict.mismatches.length;
+    verdicts.push([quote, verdict]);
   }
   return verdicts;
 }
@@ -102,13 +108,20 @@ async function judgeQuote(context, page, { played, before }, quote) {
     notes.map(({ id, message }) => ({ line, message: `${message} [${id}]` })));
   const verdict = { ...emptyVerdict(), errors: placed(played.errors),
     warnings: placed(played.notes), notes: placed(kafkaNotes) };
-  if (verdict.errors.length > 0) return verdict;
+  const [firstError] = verdict.errors;
+  if (firstError) {
+    const isNew = isInherited && await isTrue(context, played.command, { ...part, earlier: [] });
+    if (isNew) firstError.message += `\n  ${AS_NEW}`;
+    return verdict;
+  }
   if (!isReached(part, played)) return refused(t("quote.error.other-quote"));
 
   const { mismatches } = matchPart(part, played);
   if (mismatches.length === 0) return verdict;
   const printed = printedBy(part, played);
   const edits = mismatches.flatMap((each) => editFor(page, block, part, printed, each) ?? []);
+  // Nothing else shows an author who has repeated `run` that the commands above have not run.
+  if (edits[0] && before && !isInherited) edits[0].summary += "\n  Its tag starts a new scenario.";
   const earlier = isInherited ? [] : before && scriptOf(before);
   const advice = mismatches.some(isWrong) ? await adviceFor(context, part, played, earlier) : "";
   return { ...verdict, mismatches, advice,
@@ -145,15 +158,16 @@ function editFor(page, block, { entries }, printed, mismatch) {
  * @param {QuotedScenario} played
  * @param {string[] | null} earlier what would run before it, with or without its run attribute
  */
-async function adviceFor({ engine }, part, { command, lang }, earlier) {
-  /** @type {(line: string, variant: ScenarioPart) => Promise<boolean>} */
-  const isTrue = async (line, variant) => {
-    const played = await callPlayQuote(engine, line, scriptOf(variant).join("\n"));
-    return played.errors.length === 0 && !matchPart(variant, played).mismatches.some(isWrong);
-  };
+async function adviceFor(context, part, { command, lang }, earlier) {
   const flag = `--lang ${lang === "en" ? "th" : "en"}`;
-  if (await isTrue(`klog play ${flag}`, part)) return `The quote is true with ${flag}.`;
-  if (!earlier || !await isTrue(command, { ...part, earlier })) return "";
-  return earlier.length === 0 ? 'The quote is true as a new scenario: add run="klog play".'
-    : "The quote is true if it continues the scenario above: remove its command.";
+  if (await isTrue(context, `klog play ${flag}`, part)) return `The quote is true with ${flag}.`;
+  if (!earlier || !await isTrue(context, command, { ...part, earlier })) return "";
+  return earlier.length === 0 ? AS_NEW
+    : 'The quote is true if it continues the scenario above: remove its run="…" or its "$ " line.';
+}
+
+/** @type {(context: Context, line: string, part: ScenarioPart) => Promise<boolean>} */
+async function isTrue({ engine }, line, part) {
+  const played = await callPlayQuote(engine, line, scriptOf(part).join("\n"));
+  return played.errors.length === 0 && !matchPart(part, played).mismatches.some(isWrong);
 }

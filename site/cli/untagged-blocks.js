@@ -60,12 +60,15 @@ export async function untaggedBlocks(context, { lessons, blocks, quotes, runs, s
     .map((marker) => blockBefore(blocks, marker));
   const isOfLesson = (/** @type {CodeBlock} */ { start }) =>
     lessons.elements.some((element) => contains(element, start));
+  // A scenario's first block may be the one without a tag, so that the later ones lack a command.
+  const hasScenario = scenarios.length > 0
+    || quotes.some(({ source, unread }) => !unread && source.commands.length === 0);
   const found = [];
   for (const block of all) {
     if (tagged.includes(block) || ignored.includes(block) || isOfLesson(block)) continue;
     const hasCommands = await showsCommands(context, block.lines);
     const pitfall = await tagInBlock(context, block, outputs, hasCommands)
-      ?? missingTag(block, outputs, hasCommands && scenarios.length > 0);
+      ?? missingTag(block, outputs, hasCommands && hasScenario);
     if (pitfall) found.push({ ...pitfall, hasCommands });
   }
   return found;
@@ -115,8 +118,10 @@ function firstParagraph(lines) {
 
 /** @type {(block: CodeBlock, outputs: Outputs, isOfScenario: boolean) => Pitfall | null} */
 function missingTag({ start, lines }, outputs, isOfScenario) {
-  let command = showsSession(lines) ? "a demo" : commandWithPlace(lines, outputs, 2);
-  if (isOfScenario && lines.filter((line) => !isBlank(line)).length > 1) command = "a scenario";
+  if (isOfScenario) {
+    return { offset: start, message: `this block has commands, but no tag: ${ADVICE}` };
+  }
+  const command = showsSession(lines) ? "a demo" : commandWithPlace(lines, outputs, 2);
   if (!command) return null;
   return { offset: start,
     message: `this block shows the output of ${oneLine(command)}, but has no tag: ${ADVICE}` };

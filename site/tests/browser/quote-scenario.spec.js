@@ -30,15 +30,16 @@ test("one Run judges every quote of its scenario, without the views @smoke @fast
   page, site, write,
 }) => {
   const seen = await watch(page, site.url);
-  await write({ tags: quote(FETCH, PLAY) + quote(WAKES) + quote("> roll") + quote(FETCH, PLAY) +
-    quote("base_offset   7", 'run="klog dedup-demo --resend"') }, { policy: STRICTEST });
+  await write({ tags: quote(FETCH, PLAY) + quote(WAKES) +
+    quote("base_offset   7", 'run="klog dedup-demo --resend"') + quote("> roll") +
+    quote(FETCH, PLAY) }, { policy: STRICTEST });
   await quoteOn(page, 1).run.click();
   await expect(quoteOn(page).status).toHaveText("Identical: 2 lines");
   await expect(quoteOn(page, 1).status).toHaveText("Identical: 2 lines, with 7 left out");
-  await expect(quoteOn(page, 2).status).toHaveText("Differs at line 1 of the quote");
-  expect(await statesOn(page)).toEqual(["same", "same", "differs", "idle", "idle"]);
-  await quoteOn(page, 4).run.click();
-  await expect(quoteOn(page, 4).status).toHaveText(/^Identical/);
+  await expect(quoteOn(page, 3).status).toHaveText("Differs at line 1 of the quote");
+  expect(await statesOn(page)).toEqual(["same", "same", "idle", "differs", "idle"]);
+  await quoteOn(page, 2).run.click();
+  await expect(quoteOn(page, 2).status).toHaveText(/^Identical/);
   expect(downloads(site))
     .toEqual(["klog-demo.js", "klog-quote.js", "klog-worker.js", "klog.lzma.wasm"]);
   expect(seen).toEqual([]);
@@ -61,6 +62,11 @@ test("the reader edits the commands up to a block, and changes no other quote @s
   await expect(status).toHaveText("Your own commands");
   await expect(printed).toHaveText(/^> wait 1s\s.* after 500 ms/s);
   expect(await statesOn(page)).toEqual(["same", "own", "same"]);
+
+  await command.fill(`fetch 0 --max-wait 500ms\nsend tea\n${"show log\n".repeat(9)}`);
+  await run.click();
+  await expect(marked).toHaveText("> show log");
+  await expect(marked).toBeInViewport();
 
   await command.fill("fetch 0\nresend");
   await run.click();

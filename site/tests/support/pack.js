@@ -23,10 +23,16 @@ export function npm(dir, ...words) {
     { cwd: dir, env, encoding: "utf8", shell: process.platform === "win32" });
 }
 
+/** @type {string[]} */
+const folders = [];
+process.on("exit", () => {
+  for (const dir of folders) rmSync(dir, { recursive: true, force: true });
+});
+
 /** Makes a folder that is gone when the tests end. */
 export function makeFolder() {
   const dir = mkdtempSync(join(tmpdir(), "kaen-log-package-"));
-  process.on("exit", () => rmSync(dir, { recursive: true, force: true }));
+  folders.push(dir);
   return dir;
 }
 

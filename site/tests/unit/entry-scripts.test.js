@@ -123,6 +123,18 @@ test("where the script may come from elsewhere, there is only a warning", () => 
   ]) assert.equal(messages(files, site), "", story);
 });
 
+test("a page that cannot have the elements from a bundle must load the script", () => {
+  const copy = { "www/kaen-log/kaen-log-copy.json": "" };
+  const bare = `<!doctype html>${LESSON}`;
+  for (const files of [{ "www/a.html": bare }, { "www/ch/a.html": html("app.js"), ...copy },
+    { "www/a.html": html("kaen-log/klog-quote.js"), ...copy }]) {
+    assert.match(messages(files), /^warning: this page does not load kaen-log\/klog-demo\.js/);
+  }
+  assert.equal(messages({ "dist/a.html": html("bundle.js") }), "");
+  assert.equal(messages({ "src/a.html": bare }, NO_BASE), "", "its build may add the script");
+  assert.equal(messages({ "www/part.html": LESSON, ...copy }), "", "a part of a page");
+});
+
 test("a source finds the script in its static folder, and a book in the site around it", () => {
   const page = html("/course/kaen-log/klog-demo.js");
   assert.equal(messages({ "src/a.html": page, "static/kaen-log/klog-demo.js": "" }), "");

@@ -67,3 +67,13 @@ test("a wrong line is shown with the one that is printed in its place", () => {
   assert.deepEqual(found("  ok", []), [["not-printed", 2, null]]);
   assert.deepEqual(found("…\n>b\n…"), [["prompt", 3, null]]);
 });
+
+test("a line may lose the tabs and the trailing spaces that are printed, but no others", () => {
+  const printed = ["  a\tb: ", "  ", "  \tc", "  d e"];
+  for (const under of [printed.join("\n"), "  a\tb:\n\n  \tc\n…", "  a  b:\n\n    c\n…"]) {
+    assert.deepEqual(found(under, printed), [], under);
+  }
+  for (const under of ["  ab:\n…", "  a b: c\n…", "…\n  d  e", "…\n  d e ", "…\n  d\te"]) {
+    assert.notDeepEqual(found(under, printed), [], under);
+  }
+});

@@ -62,9 +62,14 @@ ciTest("a mistake is reported at the author's line, with the engine's advice", (
     "empty.md": [quote("", PLAY), /:5: A scenario's block must begin with a command/],
     "unfilled.md": [quote(FETCH, PLAY), /:2: this command has no output under it: .* --update/],
     "demo.md": [quote("base_offset   7", ' run="klog idem-demo --resend"') + quote(sent(0)),
-      /:8: the quote is stale[^]* needs run="klog play"/],
+      /:14: This quote has no command. Add run="klog play"/],
+    "over-demo.md": [quote(sent(0), PLAY) +
+      quote("base_offset   7", ' run="klog idem-demo --resend"') + quote(sent(1)), /^$/],
+    "second.md": [quote(sent(0), PLAY) + quote("> config replicas=3"),
+      /:11: config must come before.*\n.* as a new scenario: add run/],
+    "first-tag.md": [fence("> roll") + quote(sent(0)), /:1: warning: this block has commands/],
     "note.md": [quote("> send tea acks=all\n…", PLAY), /:2: warning: .*--acks/],
-    "untagged.md": [quote(sent(0), PLAY) + fence("> roll\n> compact"), /:10: warning: .* no tag/],
+    "untagged.md": [quote(sent(0), PLAY) + fence("> roll"), /:10: warning: .* no tag/],
     "excerpt.md": [quote(sent(0), PLAY) + fence("  broker    APPEND at offset 7\n…\n" +
       "  ack       success, base offset 7"), /:10: warning: .* no tag/],
     "inside.md": [fence(`${sent(0)}\n<klog-quote${PLAY}></klog-quote>`), /:6: warning: .* inside/],
@@ -87,13 +92,21 @@ ciTest("--update does not turn a quote into another lesson", () => {
       /true with --lang en/],
     "misspelt-setup.md": [quote(sent(1), `${PLAY} set-up="send rice"`) + quote(sent(2)),
       /unknown attribute/],
-    "words.md": [quote(`${FETCH}\n${PARKS.replace("parks", "holds")}\n> roll`, PLAY), /by hand/],
+    "words.md": [quote(`${FETCH}\n${PARKS.replace("parks", "holds")}\n> roll`, PLAY),
+      /delete a command's output/],
+    "prompt.md": [quote(`${sent(0)}\n>${sent(1).slice(2)}`, PLAY) + quote(sent(2)) + quote(FETCH),
+      /begins its line with "> "[^]*Correct the earlier quotes/],
     "rows.md": [quote(rows, PLAY), /prints more after this line/],
     "failed.md": [quote("> send tea\n> expect log=rice", PLAY), /expected rice/],
   };
   const { status, after, reportOn } = check(textsOf(cases), "--update");
   assert.deepEqual([status, after], [1, textsOf(cases)]);
   for (const [name, [, message]] of Object.entries(cases)) assert.match(reportOn(name), message);
+});
+
+ciTest("--update says where a repeated run attribute starts a new scenario", () => {
+  const { stdout } = check({ "a.md": quote("> roll", PLAY) + quote(FETCH, PLAY) }, "--update");
+  assert.match(stdout, /^a.md:2: .*\na.md:8: .*\n {2}Its tag starts a new scenario.\nchecked/);
 });
 
 ciTest("--update fills commands in every kind of block", () => {

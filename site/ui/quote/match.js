@@ -109,9 +109,11 @@ function unplacedPiece(piece, output, kind) {
     return { ...mismatchAt(piece, moved, kind, null), slip: "moved" };
   }
   const quoted = lines[lacking] ?? "";
+  const slip = misspellingOf(quoted);
+  if (slip) return { ...mismatchAt(piece, lacking, kind, null), slip };
   const alike = output.find((line) => looksOf(line) === looksOf(quoted)) ?? null;
   const mismatch = mismatchAt(piece, lacking, kind, alike);
-  return { ...mismatch, slip: alike === null ? misspellingOf(quoted) : spacingSlip(mismatch) };
+  return { ...mismatch, slip: alike === null ? null : spacingSlip(mismatch) };
 }
 
 /**

@@ -52,8 +52,9 @@ export class QuotePage {
     const t = translator(lang);
     const attributes = { run: host.getAttribute("run"), setup: host.getAttribute("setup") };
     const readBlock = () => blockText(findBlock(t, nodesBefore(host)));
-    return known[lang] ??= readSource(t, attributes, readBlock, () => {
-      const previous = hosts[hosts.indexOf(host) - 1];
+    return known[lang] ??= readSource(t, attributes, readBlock, (isWanted) => {
+      const previous = hosts.slice(0, Math.max(0, hosts.indexOf(host)))
+        .findLast((other) => isWanted(this.read(other, lang)));
       return previous && this.read(previous, lang);
     });
   }

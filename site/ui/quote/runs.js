@@ -4,7 +4,7 @@
 import { klogError } from "../../runtime/error.js";
 import { canonicalCommand, commandOf, runCommand } from "./command.js";
 import { playScenario, runOf } from "./scenario.js";
-import { splitLines } from "./source.js";
+import { isOfScenario, splitLines } from "./source.js";
 import { scriptOf } from "./transcript.js";
 import { judge, judgeOwn, judgePart, ownCommands } from "./verdict.js";
 
@@ -41,10 +41,13 @@ export const runQuote = (press) =>
  * Returns how many lines at the start of a script are those that come before a quote's block.
  * @type {(part: ScenarioPart, script: string[]) => number}
  */
-export function countEarlier({ earlier, setup }, script) {
-  const before = [...earlier, ...setup];
-  const changed = before.findIndex((line, i) => line !== script[i]);
-  return changed < 0 ? before.length : changed;
+export const countEarlier = ({ earlier, setup }, script) =>
+  countCommon([...earlier, ...setup], script);
+
+/** @type {(lines: string[], others: string[]) => number} */
+function countCommon(lines, others) {
+  const changed = lines.findIndex((line, i) => line !== others[i]);
+  return changed < 0 ? lines.length : changed;
 }
 
 /** @type {(verdict: Verdict) => PageRun} */
@@ -78,7 +81,10 @@ async function runScenario({ t, quotes, host, source, own, engine }, part) {
     // The transcript has the other errors, under their commands.
     const error = played.errors.find(({ code }) => code === "syntax" || code === "limit");
     if (error) throw klogError("usage", t("quote.error.own-line", error));
-    return ownRun(ownCommands(t, runOf(played, script, countEarlier(part, script))));
+    const run = runOf(played, script, countEarlier(part, script));
+    const changed = runOf(played, script, countCommon(scriptOf(part), script));
+    const start = run.lines.length - changed.lines.length;
+    return ownRun(ownCommands(t, run, changed.text ? [{ start, end: start + 1 }] : []));
   }
   const scenario = scenarioAround(quotes, host);
   const script = scriptOf([...scenario.values()].findLast((each) => each.part)?.part ?? part);
@@ -99,6 +105,7 @@ function scenarioAround(quotes, host) {
   /** @type {Map<Element, Source>} */
   const scenario = new Map();
   for (const [each, source] of quotes) {
+    if (!isOfScenario(source)) continue;
     if (!source.isInherited && scenario.has(host)) break;
     if (!source.isInherited) scenario.clear();
     scenario.set(each, source);

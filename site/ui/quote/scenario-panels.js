@@ -53,7 +53,9 @@ function watchPanel({ host, lang, update }, { story, steps }, { from, to }) {
   const tools = () => h("div", { class: "extras" }, player.surfaces.tools.view());
   const view = () => {
     const boxes = frame.view(player, options, { tools });
-    const current = steps[Math.max(from, player.step)];
+    // At rest, the sentence may be about an earlier command than the last.
+    const told = player.isPlaying ? undefined : player.playhead.told?.event.step;
+    const current = steps[Math.max(from, told ?? player.step)];
     const head = h("div", { class: "watch-head" },
       h("p", null, h("code", { translate: "no" }, `> ${current?.command}`)),
       !isStill && tool("restart", t("demo.play-again"), play, { class: "tool again" }));

@@ -2,7 +2,7 @@
 
 import { klogError } from "../../runtime/error.js";
 import { hasText, piecesOf, withoutBlankEnd } from "./pieces.js";
-import { entriesOf, scriptOf } from "./transcript.js";
+import { COMMAND_PROMPT, entriesOf, scriptOf } from "./transcript.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Piece } from "./pieces.js" */
@@ -16,7 +16,7 @@ import { entriesOf, scriptOf } from "./transcript.js";
  * @property {Piece[]} pieces of a demo's output
  * @property {ScenarioPart | null} part of a scenario; null for a demo, and after an error
  * @property {Error | null} error why the quote cannot be judged
- * @property {boolean} isInherited its command is the previous quote's, whose scenario it continues
+ * @property {boolean} isInherited it has an earlier quote's demo, or continues that one's scenario
  * @property {boolean} isEmpty its only error is that it has nothing of a demo's output
  */
 /** @typedef {{ run: string | null, setup: string | null }} Attributes */
@@ -33,15 +33,19 @@ const isPlay = (line) => /(?:^|\s)(play|\w+-demo)(?:\s|$)/.exec(line)?.[1] === "
 /** @param {Pick<Source, "commands">} source */
 export const isOfScenario = ({ commands }) => commands.some(isPlay);
 
+/** @param {Source} source */
+const mayBeOfScenario = (source) => source.commands.length === 0 || isOfScenario(source);
+
 /**
  * Reads a quote. A quote with an error keeps its command, because the next quote may rely on it.
  * @param {Translate} t
  * @param {Attributes} attributes
  * @param {() => string} readBlock returns the block's text, or throws why there is no block
- * @param {() => Source | undefined} readPrevious returns the previous quote on the page
+ * @param {(isWanted: (source: Source) => boolean) => Source | undefined} findPrevious returns the
+ *   nearest such quote above it on the page
  * @returns {Source}
  */
-export function readSource(t, { run, setup }, readBlock, readPrevious) {
+export function readSource(t, { run, setup }, readBlock, findPrevious) {
   /** @type {Source} */
   const source = { commands: run === null ? [] : [run], pieces: [], part: null, error: null,
     isInherited: false, isEmpty: false };
@@ -53,7 +57,9 @@ export function readSource(t, { run, setup }, readBlock, readPrevious) {
     const prompt = lines.slice(first, from).join("\n");
     if (prompt) source.commands.push(prompt.slice(PROMPT.length));
     source.isInherited = source.commands.length === 0;
-    const previous = source.isInherited ? readPrevious() : undefined;
+    // A scenario goes on after a demo's quote.
+    const isWanted = COMMAND_PROMPT.test(lines[first] ?? "") ? mayBeOfScenario : () => true;
+    const previous = source.isInherited ? findPrevious(isWanted) : undefined;
     if (previous) source.commands = previous.commands;
     checkCommands(t, source.commands, lines, from);
 

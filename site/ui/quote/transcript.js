@@ -71,7 +71,8 @@ export const isCutShort = ({ kind }) => kind === "no-lines" || kind === "too-few
 export function matchEntry({ start, pieces, endsInGap }, printed) {
   const opening = pieces[0]?.lines ?? [];
   const output = [opening[0] ?? "", ...printed];
-  const { mismatches: found, ranges } = matchQuote(pieces, output, { isAtEnd: !endsInGap });
+  const { mismatches: found, ranges } = matchQuote(withPrintedSpaces(pieces, printed), output,
+    { isAtEnd: !endsInGap });
   const mismatches = found.map((mismatch) => {
     if (mismatch.kind !== "no-place") return mismatch;
     // Until the first gap, each line has its position.
@@ -89,4 +90,17 @@ export function matchEntry({ start, pieces, endsInGap }, printed) {
       printed: next, slip: null, causes: [], codePoints: [] });
   }
   return { mismatches, ranges };
+}
+
+/**
+ * Editors and highlighters trim lines, and turn tabs into spaces. So where a printed line has a tab
+ * or a trailing space, a quoted line that differs only in its spaces is replaced with it.
+ * @type {(pieces: Piece[], printed: string[]) => Piece[]}
+ */
+function withPrintedSpaces(pieces, printed) {
+  const squeeze = (/** @type {string} */ line) => line.replace(/[ \t]+/g, " ").replace(/ $/, "");
+  const fragile = new Map(printed.filter((line) => /\t| $/.test(line))
+    .map((line) => [squeeze(line), line]));
+  return pieces.map(({ start, lines }) =>
+    ({ start, lines: lines.map((line) => fragile.get(squeeze(line)) ?? line) }));
 }

@@ -83,10 +83,13 @@ function verdictOf(t, { mismatches, ranges }, run, extent) {
 
 /**
  * The verdict on a scenario that the reader has changed, which nothing is compared with.
- * @type {(t: Translate, run: Run) => Verdict}
+ * @param {Translate} t
+ * @param {Run} run
+ * @param {Range[]} ranges the line of the first command that differs from the author's
+ * @returns {Verdict}
  */
-export const ownCommands = (t, run) => ({ state: "own", headline: t("quote.own-commands"),
-  detail: "", run, ranges: [], mismatch: null });
+export const ownCommands = (t, run, ranges) =>
+  ({ state: "own", headline: t("quote.own-commands"), detail: "", run, ranges, mismatch: null });
 
 /**
  * Says what the reader's own command does to the quoted lines.
