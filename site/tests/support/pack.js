@@ -30,8 +30,9 @@ process.on("exit", () => {
 });
 
 /** Makes a folder that is gone when the tests end. */
-export function makeFolder() {
-  const dir = mkdtempSync(join(tmpdir(), "kaen-log-package-"));
+export function makeFolder(name = "kaen-log-package", above = tmpdir()) {
+  mkdirSync(above, { recursive: true });
+  const dir = mkdtempSync(join(above, `${name}-`));
   folders.push(dir);
   return dir;
 }

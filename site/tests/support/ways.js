@@ -3,8 +3,8 @@
 
 import { execFile, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync,
-  statSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync }
+  from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -103,30 +103,12 @@ export function installed() {
   return join(project, "node_modules", "kaen-log");
 }
 
-/** @type {string[]} */
-const temporary = [];
-process.on("exit", () => {
-  for (const dir of temporary) rmSync(dir, { recursive: true, force: true });
-});
-
-/**
- * Makes a folder that is gone when the tests end.
- * @param {string} name
- * @param {string} above
- */
-function folderIn(name, above) {
-  mkdirSync(above, { recursive: true });
-  const dir = mkdtempSync(join(above, `${name}-`));
-  temporary.push(dir);
-  return dir;
-}
-
 /**
  * A copy of an example, which is gone when the tests end.
  * @param {string} name
  */
 export function copyOf(name) {
-  const dir = folderIn(name, tmpdir());
+  const dir = makeFolder(name);
   cpSync(join(examples, name), dir, { recursive: true });
   return dir;
 }
@@ -154,14 +136,14 @@ export function copyElements(dir) {
 }
 
 /** The files that authors copy, in a folder `kaen-log`. */
-export const copied = () => filesOf(copyElements(folderIn("copy", tmpdir())), "kaen-log/");
+export const copied = () => filesOf(copyElements(makeFolder("copy")), "kaen-log/");
 
 /**
  * Returns a folder that has only the installed package.
  * @param {Pins} [pins] the tools that it finds, if any
  */
 export function emptyProject(pins) {
-  const dir = folderIn("project", pins ? join(shelf(pins), "sites") : tmpdir());
+  const dir = makeFolder("project", pins ? join(shelf(pins), "sites") : tmpdir());
   // With .bin, which has the package's command.
   cpSync(join(installed(), ".."), join(dir, "node_modules"),
     { recursive: true, verbatimSymlinks: true });
