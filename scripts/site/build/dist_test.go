@@ -40,9 +40,14 @@ func checkDownloads(t *testing.T, site map[string][]byte) {
 			t.Errorf("the page %s is not in the zip", name)
 		}
 	}
+	codeBlock := regexp.MustCompile(`(?s)<pre\b.*?</pre>`) // the guide shows a service worker
 	for name, data := range inZip {
+		if path.Ext(name) != ".html" {
+			continue
+		}
+		data = codeBlock.ReplaceAll(data, nil)
 		for _, bad := range []string{"serviceWorker", `rel="manifest"`} {
-			if path.Ext(name) == ".html" && bytes.Contains(data, []byte(bad)) {
+			if bytes.Contains(data, []byte(bad)) {
 				t.Errorf("%s has %s, which no page of a disk can have", name, bad)
 			}
 		}
