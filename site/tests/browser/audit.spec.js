@@ -28,6 +28,7 @@ test("a finding names its line, and plays @smoke @fast @firefox", async ({ page,
 
 test("a remedy can be copied, tried and undone @smoke", async ({ page, site, context }) => {
   test.skip(context.browser().browserType().name() !== "chromium", "it grants no clipboard access");
+  test.slow(); // it waits for two whole searches
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const { button, paste, fix, remedy, values, verdicts, finished } = await open(page, site);
   await paste.fill(TOPIC);

@@ -117,6 +117,7 @@ for (const lang of ["en", "th"]) {
   test(`the quick start runs from disk, at the root and under a sub-path (${lang})`,
     { tag: lang === "en" ? "@smoke" : [] },
     async ({ page, author }) => {
+      test.slow(); // it packs and installs the package
       const dir = emptyProject();
       await follow(dir, blocksOf(lang, "start"));
       await expectIdentical(page, pathToFileURL(join(dir, "public/chapter.html")).href, 1, lang);

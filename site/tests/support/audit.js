@@ -31,7 +31,8 @@ export async function openAudit(page, url, lang = "en") {
     paste: byRole("textbox", "audit.paste"),
     listing: byRole("list", "audit.paste"),
     values: byRole("region", "audit.read"),
-    finished: () => expect(verdicts).toHaveAttribute("data-state", "idle"),
+    // A search lasts as long as the processors take, so only the test's own limit applies.
+    finished: () => expect(verdicts).toHaveAttribute("data-state", "idle", { timeout: 0 }),
     async watchLoss() {
       await button("audit.watch", fix).first().click();
       await button("player.pause", fix).click();
