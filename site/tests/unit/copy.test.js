@@ -14,6 +14,7 @@ import { RECORD, applyPlan, planCopy } from "../../cli/copy-folder.js";
 import { runCommand } from "../support/command.js";
 import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";
+import { ciTest } from "../support/tier.js";
 
 const embed = join(dist, "embed");
 const scratch = makeFolder();
@@ -86,7 +87,7 @@ test("it leaves a copy of the whole package alone, and says to delete it", () =>
   assert.deepEqual(stamps(dir), before);
 });
 
-test("it refuses a DIR that cannot be its folder", () => {
+ciTest("it refuses a DIR that cannot be its folder", () => {
   const cwd = newFolder();
   writeFileSync(join(cwd, "file"), "mine");
   symlinkSync(embed, join(cwd, "package"));
