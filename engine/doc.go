@@ -1,5 +1,8 @@
 // Package engine is the map of the packages below it; there is no code in it.
 //
+// To read the code, start with the course's page "Read the engine", site/content/en/engine.md. It
+// follows a record through the main functions, and lists the files of each subject.
+//
 // # One broker, two drivers
 //
 // Imports point to the right. The names in brackets are the folders of internal.
@@ -109,20 +112,6 @@
 // internal/audit/judge turns those verdicts into the answer.
 //
 // workshop searches for faults that break a learner's own program: see internal/workshop.
-//
-// # Which file to read first
-//
-//  1. batch/doc.go, batch/layout.go: the record batch, byte by byte
-//  2. wire/doc.go, wire/frame.go: frame, header, Produce request and response
-//  3. vfs/vfs.go: what a file system must do, and what survives a crash
-//  4. segment/doc.go, then log.go, open.go, read.go, recover.go
-//  5. producer/window.go, producer/table.go: the window and the verdicts
-//  6. partition/doc.go, then produce.go, sync.go
-//  7. internal/server/broker/broker.go, then produce.go, fetch.go
-//  8. internal/play/sim/cluster.go and kafkaapi/dispatch.go: the two drivers
-//  9. internal/play/step/cluster.go, internal/play/kafka/cluster.go: the two modes
-//  10. internal/event/event.go, internal/view/model/model.go: the account of what has happened
-//  11. internal/play/run/mode.go, demo/produce.go: what scripts and lessons do with all that
 //
 // # The other packages
 //

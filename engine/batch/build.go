@@ -93,10 +93,11 @@ func (r *NewRecord) bodySize(offsetDelta int32, baseTimestamp int64) int64 {
 	return n
 }
 
-// append appends the record. Its timestamp delta may wrap; added to the base it wraps back.
-func (r *NewRecord) append(dst []byte, offsetDelta int32, baseTimestamp int64) []byte {
+// append encodes one record of a batch. Its timestamp delta may overflow, but
+// adding it to the base timestamp still gives the right time.
+func (r *NewRecord) append(dst []byte, offsetDelta int32,
+	baseTimestamp int64) []byte {
 	size := r.bodySize(offsetDelta, baseTimestamp)
-	//lesson:begin record
 	dst = AppendVarint(dst, int32(size))
 	dst = append(dst, 0) // attributes
 	dst = AppendVarlong(dst, r.Timestamp-baseTimestamp)
@@ -109,7 +110,6 @@ func (r *NewRecord) append(dst []byte, offsetDelta int32, baseTimestamp int64) [
 		dst = append(dst, r.Headers[i].Key...)
 		dst = appendNullable(dst, r.Headers[i].Value)
 	}
-	//lesson:end record
 	return dst
 }
 

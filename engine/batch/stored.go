@@ -2,48 +2,30 @@ package batch
 
 import "kaenlog/engine/kerr"
 
-// StoredSize tells from the bytes at a place in a segment file how large the batch there is,
-// before the batch itself is read. head must hold the first HeaderSize bytes from that place,
-// or all that there are when there are fewer; remaining is how many bytes the file has from
-// there. On success the batch's bytes are all in the file: reaching exactly to its end is
-// whole.
+// StoredSize returns the size of the batch at some position in a segment file,
+// if the file holds all of it. head has the first HeaderSize bytes from there,
+// or all that there are. remaining is the number of bytes to the file's end.
 //
-// The first that holds is the answer. The order is made for a person with a damaged file:
-// what no cut-off write can leave is told before what one can, and a file from an old broker
-// is told apart from both.
-//
-//	fewer than 17 bytes                        ErrTorn      length and magic cannot be known
-//	length under 14                            ErrCorrupt   no magic allows it; zeros end here
-//	magic negative or over 2                   ErrCorrupt
-//	magic 2, length under 49                   ErrCorrupt
-//	position + 12 + length beyond the file     ErrTorn
-//	magic 0 or 1                               ErrOldMagic
-//
-// Errors: as in the table, each with position (from head's first byte), field, what was
-// found and what is allowed. Nothing is changed; the bytes from here on can be cut away, but
-// think before cutting at ErrOldMagic: those may be good records that this engine cannot read.
-//
+// Errors: ErrCorrupt for what no interrupted write can leave, such as zeros;
+// otherwise ErrTorn if the file ends too soon; otherwise ErrOldMagic, for what
+// may be a valid message from an old broker. Positions count from head.
 // Source: FileLogInputStream.nextBatch and LegacyRecord, 4.1.0.
-//
-// Differs from Kafka: 18 to 60 bytes that end inside a good header are torn here; Kafka goes
-// by the same rule of position and length, and calls a length of 14 to 48 corrupt only when
-// it checks the CRC. A magic over 2 goes on as magic 2 there.
 func StoredSize(head []byte, remaining int64) (int64, error) {
 	if remaining < sizeToMagic || len(head) < sizeToMagic {
-		return 0, ErrTorn.At(0, "size", bytesText(min(remaining, int64(len(head)))),
+		found := min(remaining, int64(len(head)))
+		return 0, ErrTorn.At(0, "size", bytesText(found),
 			"at least "+itoa(HeaderSize))
 	}
-	// Only what lies in the first 17 bytes is read here, so a short header does not matter.
-	b := Batch(head)
+	b := Batch(head) // it may be short, but has the length and the magic
 	length, magic := b.Length(), b.Magic()
 	switch {
 	case length < minOldLength:
 		return 0, badLength(length)
-	case magic < 0 || magic > Magic:
+	case magic < 0 || magic > Magic: // Kafka reads a higher magic as 2
 		return 0, checkMagic(magic)
-	case magic == Magic && length < MinLength:
+	case magic == Magic && length < MinLength: // Kafka's CRC check finds this
 		return 0, badLength(length)
-	case b.Size() > remaining:
+	case b.Size() > remaining: // the file ends inside the batch
 		return 0, ErrTorn.At(posLength, "length", itoa(length),
 			"at most "+itoa(remaining-LengthPrefix))
 	}
@@ -53,18 +35,18 @@ func StoredSize(head []byte, remaining int64) (int64, error) {
 	return b.Size(), nil
 }
 
-// CheckStored holds a batch from a segment file to what makes it readable. b must be as many
-// bytes as StoredSize said. Compressed batches pass: their CRC covers the compressed bytes.
-// Holes are legal (fewer records than lastOffsetDelta + 1), and so is a batch with no records:
-// compaction leaves both. The records themselves are not walked over.
+// CheckStored checks that a batch from a segment file is readable. b must have the size that
+// StoredSize returned. A compressed batch passes, since its CRC covers the compressed bytes. So
+// does a batch with fewer records than lastOffsetDelta + 1, or with none, because compaction leaves
+// both. The records themselves are not decoded.
 //
-// Errors: those of StoredSize, and ErrCorrupt when b is longer than the batch; ErrCRC; ErrCorrupt
-// when lastOffsetDelta is negative, or the count negative or over lastOffsetDelta + 1.
+// Errors: those of StoredSize; ErrCRC; ErrCorrupt if b is longer than the batch, if lastOffsetDelta
+// is negative, or if the count is negative or more than lastOffsetDelta + 1.
 //
 // Source: DefaultRecordBatch.ensureValid, 4.1.0.
 //
-// Differs from Kafka: ensureValid looks at size and CRC only; the counts are looked at here
-// too, since everything that rebuilds state from headers believes them.
+// Differs from Kafka: it checks only the size and the CRC. Here the counts are checked too, since
+// all code that rebuilds state from headers trusts them.
 func CheckStored(b Batch) error {
 	size, err := StoredSize(b, int64(len(b)))
 	if err != nil {
@@ -76,9 +58,9 @@ func CheckStored(b Batch) error {
 	return CheckStoredSum(b, b.ComputeCRC())
 }
 
-// CheckStoredSum is the part of CheckStored that needs the header and the CRC-32C of the bytes
-// from PosAttributes on: for a batch too large to be held in memory, whose reader summed it
-// piece by piece. head is at least the batch's header.
+// CheckStoredSum is the part of CheckStored that needs only the header, and the CRC-32C of the
+// bytes from PosAttributes on. A reader can compute that checksum in pieces, if the batch is too
+// large to hold in memory.
 //
 // Errors: ErrCRC and ErrCorrupt, as in CheckStored.
 func CheckStoredSum(head Batch, sum uint32) error {
@@ -95,7 +77,7 @@ func CheckStoredSum(head Batch, sum uint32) error {
 	return nil
 }
 
-// checkMagic gives nil for magic 2, and otherwise the one error for each other.
+// checkMagic returns nil for magic 2, and the error for any other magic.
 func checkMagic(magic int8) error {
 	switch {
 	case magic == Magic:
@@ -121,7 +103,7 @@ func badCRC(found, sum uint32) error {
 	return ErrCRC.At(posCRC, kerr.CRCField, Hex32(found), Hex32(sum))
 }
 
-// checkCodec gives nil where the records lie open.
+// checkCodec returns nil if the records are not compressed.
 func checkCodec(b Batch) error {
 	switch c := b.Codec(); {
 	case c == CodecNone:

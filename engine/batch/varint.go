@@ -29,9 +29,8 @@ const (
 // AppendUvarint appends v as an unsigned varint.
 func AppendUvarint(dst []byte, v uint32) []byte { return appendUvarlong(dst, uint64(v)) }
 
-//lesson:begin varint
-
-// AppendVarint appends v as a zigzag varint.
+// AppendVarint appends v as a zigzag varint. Zigzag encoding turns 0, -1, 1, -2
+// into 0, 1, 2, 3, so that a small negative number is short too.
 func AppendVarint(dst []byte, v int32) []byte {
 	return appendUvarlong(dst, uint64(uint32(v<<1)^uint32(v>>31)))
 }
@@ -41,6 +40,8 @@ func AppendVarlong(dst []byte, v int64) []byte {
 	return appendUvarlong(dst, uint64(v<<1)^uint64(v>>63))
 }
 
+// appendUvarlong appends v in groups of seven bits, the lowest group first. The
+// top bit of a byte is set if another byte follows.
 func appendUvarlong(dst []byte, v uint64) []byte {
 	for v >= 0x80 {
 		dst = append(dst, byte(v)|0x80)
@@ -48,8 +49,6 @@ func appendUvarlong(dst []byte, v uint64) []byte {
 	}
 	return append(dst, byte(v))
 }
-
-//lesson:end varint
 
 // VarintSize gives how many bytes AppendVarint appends for v.
 func VarintSize(v int32) int { return uvarlongSize(uint64(uint32(v<<1) ^ uint32(v>>31))) }

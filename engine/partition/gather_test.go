@@ -11,7 +11,7 @@ import (
 func gathering(company, coming int) int {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	s := newSyncer(nil, new(sync.Mutex), nil, nil)
-	s.company = company
+	s.expectedWaiters = company
 	s.waiting = []*waiter{{}} // the leader
 	for range coming {
 		go func() {
@@ -25,7 +25,7 @@ func gathering(company, coming int) int {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.gather()
+	s.letOthersJoin()
 	return len(s.waiting)
 }
 

@@ -13,22 +13,21 @@ import (
 	"kaenlog/engine/trace"
 )
 
-// The three values of acks that a request may carry. They say when the broker answers, not
-// how many copies there are.
+// The three valid values of acks. They say when the broker responds, not how many copies it makes.
 const (
-	AcksNone   int16 = 0  // no answer at all
-	AcksLeader int16 = 1  // when the leader has it durable
-	AcksAll    int16 = -1 // when the in-sync replicas have it, too
+	AcksNone   int16 = 0  // never
+	AcksLeader int16 = 1  // when the leader has the batch
+	AcksAll    int16 = -1 // when every in-sync replica has the batch
 )
 
-// Result is what became of one batch.
+// Result is the outcome of one batch.
 type Result struct {
-	Base, Last int64 // offsets; -1 when nothing was written
+	Base, Last int64 // the first and the last offset; -1 after an error
 	Verdict    producer.Verdict
-	Judged     bool // the batch had a producer id and was judged; otherwise Verdict means nothing
+	Judged     bool // whether Verdict is set, which needs a batch with a producer id
 	Err        error
 
-	AppendTimeMs int64 // with ProduceRules.LogAppendTime, what a new batch was stamped with
+	AppendTimeMs int64 // with ProduceRules.LogAppendTime: the timestamp that a new batch got
 }
 
 func refused(err error) Result { return Result{Base: -1, Last: -1, Err: err} }
@@ -52,13 +51,13 @@ func (p *Partition) Produce(records []byte, acks int16) Result {
 	return r
 }
 
-// Append validates, deduplicates and writes the record data of one request. On success Base and
-// Last are the offsets of the batch, or of its original if it is a duplicate. Readers do not see
-// the batch until AdvanceHighWatermark.
+// Append validates a batch, and writes it unless it is a duplicate. On success, Base and Last are
+// the batch's offsets, or those of the original if it is a duplicate. Readers do not see the batch
+// until AdvanceHighWatermark.
 //
-// Errors: the first check that fails, in the order batch.ParseProduced, acks,
-// batch.Rules.Validate, sequence; nothing is written. After ErrStopped or an I/O error the
-// batch may or may not be in the log.
+// Errors: that of the first check that fails, and nothing is written. The order of the checks is
+// batch.ParseProduced, acks, batch.Rules.Validate, and the sequence. After ErrStopped or an I/O
+// error, the batch may or may not be in the log.
 // Durability: none before Flush.
 func (p *Partition) Append(records []byte, acks int16) Result {
 	return p.AppendWith(ProduceRules{}, records, acks)
@@ -75,8 +74,8 @@ type ProduceRules struct {
 	TimestampAfterMaxMs int64
 	Renumber            bool
 
-	// Decompress replaces Config.Decompress, so that a new batch can be held to a stricter format
-	// than those already stored.
+	// Decompress replaces Config.Decompress, so that new batches can be checked more strictly than
+	// stored ones.
 	Decompress batch.Decompressor
 
 	TimestampBeforeMaxMs int64 // as in batch.Rules
@@ -99,7 +98,8 @@ type ProduceRules struct {
 	FromCoordinator bool
 }
 
-// correctedBatches spares an allocation for each batch of a client that never sets the field.
+// correctedBatches holds buffers for the batches whose max timestamp must be rewritten. Some
+// clients never set that field, and each of their batches would otherwise cost an allocation.
 var correctedBatches = sync.Pool{New: func() any { return new(batch.Batch) }}
 
 // AppendWith is Append with further rules.
@@ -109,7 +109,7 @@ func (p *Partition) AppendWith(rules ProduceRules, records []byte, acks int16) R
 		return p.refuse(err)
 	}
 	if rules.Convert && b.Codec() != rules.Codec {
-		// A converted batch can be far larger than its request, so only one waits for the log.
+		// A converted batch can be far larger than its request, so convert one at a time.
 		p.converting.Lock()
 		defer p.converting.Unlock()
 	}
@@ -121,7 +121,7 @@ func (p *Partition) AppendWith(rules ProduceRules, records []byte, acks int16) R
 		rules.CorrectMaxTimestamp && (b.MaxTimestamp() != maxTimestamp || b.LogAppendTime()) {
 		corrected := correctedBatches.Get().(*batch.Batch)
 		defer correctedBatches.Put(corrected)
-		*corrected = append((*corrected)[:0], b...) // the request's bytes stay as they are
+		*corrected = append((*corrected)[:0], b...) // a copy, since the caller owns the request
 		b = *corrected
 		if !rules.LogAppendTime {
 			b.SetMaxTimestamp(maxTimestamp)
@@ -143,7 +143,7 @@ func (p *Partition) Flush(end int64) error { return p.sync.wait(end) }
 // FlushedEnd returns the offset below which Flush or Open has made the log durable.
 func (p *Partition) FlushedEnd() int64 { return p.sync.upTo() }
 
-// validate checks what can be checked outside the lock: see batch.Rules.Validate.
+// validate makes the checks that do not need the lock: see batch.Rules.Validate.
 func (p *Partition) validate(extra ProduceRules, b batch.Batch,
 	acks int16) (_ batch.Batch, maxTimestamp int64, err error) {
 	if acks != AcksNone && acks != AcksLeader && acks != AcksAll {
@@ -166,59 +166,74 @@ func (p *Partition) validate(extra ProduceRules, b batch.Batch,
 	return rules.Validate(b)
 }
 
-// append is the part under the partition's lock. With LogAppendTime it writes the time into sent:
-// here, so that the times are in the order of the offsets.
+// append is the part of a write that holds the partition's lock, so no other
+// batch can come between the verdict and the write. It does not sync.
 func (p *Partition) append(sent batch.Batch, rules *ProduceRules) Result {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.stopped != nil {
 		return p.refuse(p.stopped)
 	}
-	var v producer.Verdict
-	judged := sent.HasProducerID()
-	if judged {
-		v = p.judge(sent, rules)
-		switch v.Kind {
-		case producer.Duplicate:
-			return Result{Base: v.Original.FirstOffset(), Last: v.Original.LastOffset,
-				Verdict: v, Judged: true}
-		case producer.OutOfOrder, producer.Fenced:
-			r := p.refuse(verdictError(v))
-			r.Verdict, r.Judged = v, true
-			return r
-		}
-		if p.txns.used && !sent.IsTransactional() && p.txns.isOpen(sent.ProducerID()) {
-			return p.refuse(errInTransaction)
-		}
+	r := Result{Judged: sent.HasProducerID()}
+	if r.Judged { // only an idempotent producer's batches are judged
+		r.Verdict = p.judge(sent, rules)
 	}
-	if p.cfg.Admit != nil {
-		if err := p.cfg.Admit(sent); err != nil {
-			return p.refuse(err)
-		}
+	switch r.Verdict.Kind {
+	case producer.Duplicate:
+		// Write nothing, and return the offsets that the first copy got.
+		original := r.Verdict.Original
+		r.Base, r.Last = original.FirstOffset(), original.LastOffset
+		return r
+	case producer.OutOfOrder, producer.Fenced:
+		return p.refuseVerdict(r.Verdict)
 	}
-	if rules.LogAppendTime {
-		sent.SetLogAppendTime(p.cfg.NowMs())
-	}
-	//lesson:begin under-lock
-	// p.mu is held: one batch at a time comes through here. Whether the log
-	// takes anything is asked before an offset is handed out.
-	if err := p.log.Writable(); err != nil {
+	stored, err := p.store(sent, rules)
+	if err != nil {
 		return p.refuse(err)
 	}
+	r.Base, r.Last = stored.BaseOffset(), stored.LastOffset()
+	return r
+}
+
+// store gives a new batch its offsets, and appends it to the log's file. The
+// bytes are then only in the page cache. The caller holds the partition's lock.
+func (p *Partition) store(sent batch.Batch,
+	rules *ProduceRules) (batch.Batch, error) {
+	if err := p.admit(sent); err != nil {
+		return nil, err
+	}
+	if rules.LogAppendTime { // under the lock, so times rise with the offsets
+		sent.SetLogAppendTime(p.cfg.NowMs())
+	}
+	// A log with a torn tail refuses here, before the batch gets any offsets.
+	if err := p.log.Writable(); err != nil {
+		return nil, err
+	}
+
 	b := p.assign(sent)
 	if err := p.write(b); err != nil {
 		p.stopIfWriteFailed(err)
-		return p.refuse(err)
+		return nil, err
 	}
-	if judged {
-		p.remember(b)
+	if b.HasProducerID() {
+		p.remember(b) // add it to its producer's window
 	}
-	return Result{Base: b.BaseOffset(), Last: b.LastOffset(),
-		Verdict: v, Judged: judged}
-	//lesson:end under-lock
+	return b, nil
 }
 
-// write appends b, and follows the transaction that it belongs to.
+// admit refuses a plain batch from a producer that has an open transaction, and any batch that
+// Config.Admit refuses.
+func (p *Partition) admit(b batch.Batch) error {
+	if p.txns.used && b.HasProducerID() && !b.IsTransactional() && p.txns.isOpen(b.ProducerID()) {
+		return errInTransaction
+	}
+	if p.cfg.Admit != nil {
+		return p.cfg.Admit(b)
+	}
+	return nil
+}
+
+// write appends b to the log, and updates the state of its transaction if it has one.
 func (p *Partition) write(b batch.Batch) error {
 	if p.cfg.Transactions && p.txns.concerns(b) {
 		return p.writeTransactional(b)
@@ -236,6 +251,14 @@ func (p *Partition) writeBatch(b batch.Batch) error {
 	return err
 }
 
+// refuseVerdict returns the result of a batch whose verdict is OutOfOrder or Fenced.
+func (p *Partition) refuseVerdict(v producer.Verdict) Result {
+	r := p.refuse(verdictError(v))
+	r.Verdict, r.Judged = v, true
+	return r
+}
+
+// verdictError returns the Kafka error for such a verdict.
 func verdictError(v producer.Verdict) error {
 	got, expected := strconv.Itoa(int(v.Got)), strconv.Itoa(int(v.Expected))
 	if v.Kind == producer.Fenced {
@@ -247,11 +270,12 @@ func verdictError(v producer.Verdict) error {
 // stopIfWriteFailed stops the partition after an I/O error. A refusal leaves the log as it was.
 func (p *Partition) stopIfWriteFailed(err error) {
 	if errors.Is(err, segment.ErrWrite) {
-		p.sync.fail(err) // first: what is taken back now is waited for
+		p.sync.fail(err) // first, because stopping may cut off batches that producers wait for
 		p.stopLocked(err)
 	}
 }
 
+// judge returns the verdict on a batch that has a producer id, and reports it to the trace.
 func (p *Partition) judge(b batch.Batch, rules *ProduceRules) producer.Verdict {
 	id, epoch := b.ProducerID(), b.ProducerEpoch()
 	v := p.table.Judge(id, epoch, b.BaseSequence(), b.LastSequence())
@@ -273,10 +297,11 @@ func (p *Partition) judge(b batch.Batch, rules *ProduceRules) producer.Verdict {
 	return v
 }
 
-// assign stamps offsets and leader epoch on a copy: the request's bytes stay as they are,
-// and the CRC stays right, since it begins after them. The copy is good until the next one.
+// assign gives a batch its offsets: the first record gets the log end offset.
+// It changes a copy, because the caller owns the request's bytes. The copy is
+// valid until the next call.
 func (p *Partition) assign(sent batch.Batch) batch.Batch {
-	p.stamped = append(p.stamped[:0], sent...)
+	p.stamped = append(p.stamped[:0], sent...) // reuses the last copy's memory
 	b := p.stamped
 	b.Stamp(p.log.End(), p.cfg.LeaderEpoch)
 	if p.cfg.Trace != nil {
@@ -285,7 +310,7 @@ func (p *Partition) assign(sent batch.Batch) batch.Batch {
 	return b
 }
 
-// remember updates the producer's window after its batch was written.
+// remember adds a batch that was just written to its producer's window.
 func (p *Partition) remember(b batch.Batch) {
 	out, evicted := p.table.Update(b.ProducerID(), b.ProducerEpoch(), producer.AppendedOf(b))
 	if evicted && p.cfg.Trace != nil {
@@ -293,4 +318,5 @@ func (p *Partition) remember(b batch.Batch) {
 	}
 }
 
+// refuse reports an error to the trace, and returns it as a batch's result.
 func (p *Partition) refuse(err error) Result { return refused(request.Refuse(p.cfg.Trace, err)) }

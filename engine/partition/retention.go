@@ -112,8 +112,6 @@ func (p *Partition) deleteWhile(rule string, r Retention,
 	return deleted, nil
 }
 
-//lesson:begin retention-rules
-
 // breaches reports whether a rule deletes s, the oldest segment of a
 // log of logBytes.
 func (p *Partition) breaches(rule string, r Retention, s segment.Span,
@@ -130,8 +128,6 @@ func (p *Partition) breaches(rule string, r Retention, s segment.Span,
 	}
 	return false, nil
 }
-
-//lesson:end retention-rules
 
 // deleteOldest deletes s, unless it was active when it was found due and has grown since. p.mu is
 // held.

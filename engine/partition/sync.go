@@ -10,41 +10,43 @@ import (
 	"kaenlog/engine/trace"
 )
 
-// syncer makes appended offsets durable with as few syncs as there can be: producers that
-// wait at once share one. The first of them leads: it yields so that others may append and
-// join, takes the log's present moment as its target, and syncs; it never sleeps. Whoever
-// appended after that moment waits for the next one, which one of them leads.
+// syncer makes appended batches durable with as few fsyncs as possible. Producers that wait at the
+// same time share one fsync, which is known as group commit.
+//
+// The first producer to wait becomes the leader, and runs the fsync on its own goroutine. A
+// producer that appends after that fsync has begun waits for the next one, and one such producer
+// leads it.
 type syncer struct {
 	log       *segment.Log
-	appending sync.Locker // the append's lock
+	appending sync.Locker // the partition's lock
 	emit      func(trace.Event)
-	stop      func(error)
+	stop      func(error) // stops the partition
 
-	durable atomic.Int64 // offsets below are durable; changed under mu
+	durable atomic.Int64 // all lower offsets are durable; written under mu
 
 	// waiters is not global, since a channel belongs to the testing/synctest bubble that made it.
 	// It is a pointer, since the runtime holds a used pool for two collections, and would otherwise
 	// hold a discarded partition too, with all that it refers to.
 	waiters *sync.Pool
 
-	mu      sync.Mutex
-	running bool // somebody leads, or was told to
-	waiting []*waiter
-	served  []*waiter // by the last sync; kept for its room
-	company int       // producers that may be waiting soon: who did when the last sync ended
-	err     error     // the sync that failed; final
+	mu              sync.Mutex
+	running         bool // there is a leader
+	waiting         []*waiter
+	served          []*waiter // by the last fsync; reused to avoid an allocation
+	expectedWaiters int       // the producers that were recently active, and may soon wait again
+	err             error     // the fsync or the write that failed; it is never cleared
 }
 
-// waiter is a producer that waits. Each is woken alone and told what became of it, so that
-// none of them has to ask for the lock again.
+// waiter is a producer that waits for an fsync. Each waiter has its own channel and its own result,
+// so it does not need the lock again when it wakes.
 type waiter struct {
-	end   int64
+	end   int64 // it waits until all lower offsets are durable
 	err   error
-	leads bool      // it runs the sync, or is about to: nobody wakes it any more
-	woken chan bool // true: to lead
+	leads bool      // it is the leader, so nobody has to wake it
+	woken chan bool // receives true if it must lead the next fsync, and false if err is set
 }
 
-// idleYields is how many yields in a row may bring nobody before the leader goes alone.
+// idleYields is the number of yields in a row without a new waiter after which the leader syncs.
 const idleYields = 256
 
 func newSyncer(log *segment.Log, appending sync.Locker, emit func(trace.Event),
@@ -53,21 +55,21 @@ func newSyncer(log *segment.Log, appending sync.Locker, emit func(trace.Event),
 		waiters: &sync.Pool{New: func() any { return &waiter{woken: make(chan bool, 1)} }}}
 }
 
-// reset says that everything below end is durable, as after opening.
+// reset records that all offsets below end are durable, as they are after the log is opened.
 func (s *syncer) reset(end int64) { s.durable.Store(end) }
 
-// upTo gives the offset below which everything is durable.
+// upTo returns the offset below which everything is durable.
 func (s *syncer) upTo() int64 { return s.durable.Load() }
 
 // wait returns when all offsets below end are durable.
 //
-// Errors: that of the sync which should have made them so, for all who wait and for all
-// who come later: after a failed sync nothing is known about those bytes.
+// Errors: that of a failed fsync. Every later call for unsynced offsets gets it too, because
+// nobody can know any more whether those bytes are on the disk.
 func (s *syncer) wait(end int64) error {
 	s.mu.Lock()
 	switch {
 	case s.durable.Load() >= end:
-		s.company++
+		s.expectedWaiters++
 		s.mu.Unlock()
 		return nil
 	case s.err != nil:
@@ -80,57 +82,67 @@ func (s *syncer) wait(end int64) error {
 	s.waiting = append(s.waiting, w)
 	if s.running {
 		s.mu.Unlock()
-		if lead := <-w.woken; !lead {
+		if mustLead := <-w.woken; !mustLead {
 			return w.err
 		}
 		s.mu.Lock()
 	}
 	s.running = true
 	if s.err == nil {
-		s.lead(end)
+		s.syncForAll(end)
 	}
-	s.passOn()
+	s.chooseNextLeader()
 	s.mu.Unlock()
 	return w.err
 }
 
-// errBeyond: somebody waits for what is not in the log, and would wait for ever.
+// errBeyond is the error for a wait that could never end, because its offsets are not in the log.
 var errBeyond = kerr.New(kerr.KafkaStorageError,
 	"cannot sync beyond the log end offset")
 
-// lead runs one sync for who waits for end; called and left with the lock held, which is given up
-// meanwhile.
-func (s *syncer) lead(end int64) {
-	//lesson:begin shared-sync
-	s.gather()
+// syncForAll runs one fsync for all the producers that are waiting. The caller
+// is one of them, and waits for the offsets below end. It has released the
+// partition's lock, but holds s.mu, which guards the list of waiting producers.
+func (s *syncer) syncForAll(end int64) {
+	s.letOthersJoin()
+
+	// Neither lock is held during the fsync, so other producers can append.
+	// A batch that comes after the target has to wait for the next fsync.
 	s.mu.Unlock()
-	target := s.log.Target()
-	err := target.Sync()
+	target := s.log.Target() // the log end at this moment
+	err := target.Sync()     // the fsync
+	s.mu.Lock()
+
 	if err == nil && target.End < end {
 		err = errBeyond
 	}
-	s.mu.Lock()
-	//lesson:end shared-sync
-	switch {
-	case err != nil:
-		if s.err == nil {
-			s.err = err
-		}
-		all := s.waiting
-		s.waiting = nil
-		s.emit(trace.SyncFailed{File: target.Name, Reason: err.Error()})
-		s.mu.Unlock()
-		s.stop(err)
-		s.mu.Lock()
-		tell(all, s.err)
-	case s.err == nil: // else a write or a roll's sync failed meanwhile, and this says nothing:
-		// a disk tells of lost bytes once, and it told the other
-		s.made(target)
+	if err != nil {
+		s.syncFailed(target, err) // it is never retried
+		return
+	}
+	// A disk reports lost bytes only once. So if another write or sync has
+	// failed in the meantime, the success of this fsync proves nothing.
+	if s.err == nil {
+		s.wakeSynced(target)
 	}
 }
 
-// made tells those whose bytes are durable now.
-func (s *syncer) made(target segment.SyncTarget) {
+// syncFailed stops the partition, and wakes every waiter with the error. The caller holds s.mu.
+func (s *syncer) syncFailed(target segment.SyncTarget, err error) {
+	if s.err == nil {
+		s.err = err
+	}
+	all := s.waiting
+	s.waiting = nil
+	s.emit(trace.SyncFailed{File: target.Name, Reason: err.Error()})
+	s.mu.Unlock()
+	s.stop(err)
+	s.mu.Lock()
+	wake(all, s.err)
+}
+
+// wakeSynced wakes the waiters whose batches the fsync has made durable. The others keep waiting.
+func (s *syncer) wakeSynced(target segment.SyncTarget) {
 	durable := max(s.durable.Load(), target.End)
 	done, late := s.served[:0], s.waiting[:0]
 	for _, w := range s.waiting {
@@ -140,14 +152,15 @@ func (s *syncer) made(target segment.SyncTarget) {
 			late = append(late, w)
 		}
 	}
-	s.served, s.waiting, s.company = done, late, len(done)+len(late)
+	s.served, s.waiting, s.expectedWaiters = done, late, len(done)+len(late)
+	// The event comes first, or the trace could show a batch as readable before it is synced.
 	s.emit(trace.Synced{File: target.Name, UpTo: target.Size, Shared: len(done)})
-	s.durable.Store(durable) // after the trace was told: others publish what they read here
-	tell(done, nil)
+	s.durable.Store(durable)
+	wake(done, nil)
 }
 
-// tell wakes everybody but who leads.
-func tell(all []*waiter, err error) {
+// wake gives the waiters their result. The leader is awake already.
+func wake(all []*waiter, err error) {
 	for _, w := range all {
 		w.err = err
 		if !w.leads {
@@ -156,8 +169,8 @@ func tell(all []*waiter, err error) {
 	}
 }
 
-// passOn makes one of those who wait still the next leader.
-func (s *syncer) passOn() {
+// chooseNextLeader wakes the first remaining waiter, if there is one, to run the next fsync.
+func (s *syncer) chooseNextLeader() {
 	s.running = len(s.waiting) > 0
 	if s.running {
 		s.waiting[0].leads = true
@@ -165,18 +178,18 @@ func (s *syncer) passOn() {
 	}
 }
 
-// gather yields for as long as producers join or may be on their way: those whom the last sync
-// served, or left waiting, are likely to come back with their next batch, and a sync that begins
-// before they do makes them wait for two. To yield is to stand in line behind those who append,
-// which leaves the processor to them, and then to let run who can. A producer who was alone
-// yields to nobody, which would cost him a good part of a sync's time: who comes meanwhile is
-// known to the next leader. Called and left with the lock held.
-func (s *syncer) gather() {
-	for idle := 0; idle < idleYields && len(s.waiting) < s.company && s.err == nil; idle++ {
+// letOthersJoin delays an fsync briefly, so that more producers can share it. The producers of the
+// last fsync will probably send another batch soon. If this fsync began just before they did, they
+// would have to wait for two.
+//
+// It never sleeps, and only yields the processor. A producer that was alone does not even yield,
+// because that would cost it a large part of an fsync's time. The caller holds s.mu.
+func (s *syncer) letOthersJoin() {
+	for idle := 0; idle < idleYields && len(s.waiting) < s.expectedWaiters && s.err == nil; idle++ {
 		before := len(s.waiting)
 		s.mu.Unlock()
 		s.appending.Lock()
-		s.appending.Unlock() //lint:ignore SA2001 nothing is to be done, but after the others
+		s.appending.Unlock() //lint:ignore SA2001 it only waits for the appends in progress
 		runtime.Gosched()
 		s.mu.Lock()
 		if len(s.waiting) > before {
@@ -185,8 +198,8 @@ func (s *syncer) gather() {
 	}
 }
 
-// fail ends the syncer because of a failed write: the end of the file is not known any
-// more, so nobody who waits can be told that his bytes are safe.
+// fail wakes every waiter with the error of a failed write. Nobody knows where the file ends after
+// that, so no unsynced batch may be acknowledged.
 func (s *syncer) fail(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -194,6 +207,6 @@ func (s *syncer) fail(err error) {
 		s.err = err
 		all := s.waiting
 		s.waiting = nil
-		tell(all, err)
+		wake(all, err)
 	}
 }

@@ -6,18 +6,28 @@ import (
 	"kaenlog/engine/batch"
 )
 
-// Kind is what the partition does with a batch that carries a producer id.
+// Kind says what the partition does with a batch that has a producer id.
 type Kind uint8
 
-// The verdicts.
+// The verdicts. The partition writes a batch only if its verdict is Append.
 const (
-	Append     Kind = iota // in sequence: write it
-	Duplicate              // written before: answer success with the old offsets, write nothing
-	OutOfOrder             // refuse with OUT_OF_ORDER_SEQUENCE_NUMBER (45), write nothing
-	Fenced                 // refuse with INVALID_PRODUCER_EPOCH (47); only with Table.Fencing
+	// Append means that the batch has the producer's next sequence.
+	Append Kind = iota
+
+	// Duplicate means that the batch is in the window, so it was written
+	// before. The producer gets a normal ack, with the original offsets.
+	Duplicate
+
+	// OutOfOrder means that the batch has any other sequence. The producer
+	// gets OUT_OF_ORDER_SEQUENCE_NUMBER (error 45).
+	OutOfOrder
+
+	// Fenced means that the batch has an old epoch, and Table.Fencing is on.
+	// The producer gets INVALID_PRODUCER_EPOCH (error 47).
+	Fenced
 )
 
-// String gives the verdict's name as the lessons print it.
+// String returns the verdict's name, as the lessons print it.
 func (k Kind) String() string {
 	switch k {
 	case Append:
@@ -31,37 +41,37 @@ func (k Kind) String() string {
 	}
 }
 
-// Verdict is the judgement of one batch.
+// Verdict is the decision about one batch.
 type Verdict struct {
 	Kind          Kind
-	Expected, Got int32    // the next sequence and the batch's first; for Fenced, the epochs
-	Original      Appended // for Duplicate: the batch that was written
+	Expected, Got int32    // the expected and the actual first sequence; for Fenced, the epochs
+	Original      Appended // for Duplicate: the batch that was written before
 }
 
-// chunkSize windows are allocated together, so that a producer costs its window and one
-// slot of the map, without a pointer each.
+// chunkSize is the number of windows that are allocated together. This saves an allocation and a
+// pointer for each producer.
 const chunkSize = 16
 
 // Table holds the windows of all producers of one partition.
 //
-// Concurrency: none of its own; it belongs to the partition's lock.
+// Concurrency: it has no lock of its own. The partition's lock guards it.
 type Table struct {
-	// Kafka's rules. Set them before the first use.
+	// Kafka follows both of these rules. Set them before the first use.
 	Fencing          bool // refuse an epoch below the producer's current one
 	AnyFirstSequence bool // let an unknown producer start anywhere, since it may have expired
 
-	index  map[int64]int32
-	chunks []*[chunkSize]Window
-	ids    []int64 // by slot
+	index  map[int64]int32      // the slot of each producer id
+	chunks []*[chunkSize]Window // the window in each slot
+	ids    []int64              // the producer id in each slot
 }
 
-// NewTable gives an empty table.
+// NewTable returns an empty table.
 func NewTable() *Table { return &Table{index: map[int64]int32{}} }
 
-// Len gives how many producers are known.
+// Len returns the number of known producers.
 func (t *Table) Len() int { return len(t.ids) }
 
-// Window gives a copy of the producer's window; false when it was never seen.
+// Window returns a copy of a producer's window, or false if the producer is unknown.
 func (t *Table) Window(id int64) (Window, bool) {
 	w := t.lookup(id)
 	if w == nil {
@@ -70,50 +80,42 @@ func (t *Table) Window(id int64) (Window, bool) {
 	return *w, true
 }
 
-// IDs gives the known producer ids in the order in which they were first seen.
+// IDs returns the known producer ids, in the order in which they were first seen.
 func (t *Table) IDs() []int64 { return append([]int64(nil), t.ids...) }
 
-// Judge says what to do with a batch from producer id, whose epoch is epoch and whose
-// sequences run from first to last. It changes nothing and allocates nothing.
+// Judge decides what to do with a valid batch, before anything is written. It
+// sees only the producer's id and epoch, and the sequences of the first and the
+// last record. It never compares the records, and it changes nothing.
 //
-// The batch must have been validated: id, first and last are at least 0. Its payload is
-// not compared: the same sequences are the same batch.
-//
-// Source: ProducerStateEntry.findDuplicateBatch, and checkProducerEpoch and checkSequence in
-// ProducerAppendInfo, 4.1.0.
-//
-// Differs from Kafka: Fencing and AnyFirstSequence are off by default.
+// Source: ProducerStateEntry.findDuplicateBatch, and checkProducerEpoch and
+// checkSequence in ProducerAppendInfo, 4.1.0.
 func (t *Table) Judge(id int64, epoch int16, first, last int32) Verdict {
-	//lesson:begin judge
 	v := Verdict{Kind: Append, Got: first}
-	w := t.lookup(id)
+	w := t.lookup(id) // the producer's window, or nil if it is unknown
 	switch {
 	case w == nil && t.AnyFirstSequence:
-		return v
+		return v // as in Kafka, an unknown producer may start anywhere
 	case w == nil || epoch > w.epoch:
-		v.Expected = 0
-	case epoch < w.epoch && t.Fencing:
+		v.Expected = 0 // a new producer or a new epoch counts from 0
+	case epoch < w.epoch && t.Fencing: // from an old epoch
 		v.Kind, v.Expected, v.Got = Fenced, int32(w.epoch), int32(epoch)
 		return v
 	default:
 		v.Expected = w.Expected()
-		if epoch == w.epoch {
-			if original, ok := w.find(first, last); ok {
-				v.Kind, v.Original = Duplicate, original
-				return v
-			}
+		original, found := w.find(first, last)
+		if found && epoch == w.epoch { // a retry of a batch in the window
+			v.Kind, v.Original = Duplicate, original
+			return v
 		}
 	}
-	if first != v.Expected {
+	if first != v.Expected { // a gap, or a retry that has left the window
 		v.Kind = OutOfOrder
 	}
 	return v
-	//lesson:end judge
 }
 
-// Update remembers a batch that was appended, or that stands in a segment. A higher epoch
-// begins a new window; a lower one leaves the window's epoch as it is. The batch that fell
-// out for it, if one did, comes back.
+// Update adds a stored batch to its producer's window. A higher epoch starts a new window. If the
+// window was full, Update returns the batch that it evicted.
 func (t *Table) Update(id int64, epoch int16, a Appended) (out Appended, evicted bool) {
 	w := t.lookup(id)
 	switch {
@@ -126,14 +128,15 @@ func (t *Table) Update(id int64, epoch int16, a Appended) (out Appended, evicted
 	return w.push(a)
 }
 
-// restarted reports whether a stored batch was accepted because its producer had expired. The log
-// does not record expiry, and a replay that kept the old batches would find false duplicates.
+// restarted reports whether a stored batch was accepted only because its producer had expired. The
+// log does not record an expiry. If a rebuilt window kept the batches from before it, Judge would
+// take new batches for duplicates.
 func (t *Table) restarted(w *Window, epoch int16, a Appended) bool {
 	return t.AnyFirstSequence && a.FirstSeq() != w.Expected() || t.Fencing && epoch < w.epoch
 }
 
-// ExpireIf forgets the producers that idle selects, by their id and the timestamp of their newest
-// batch, and returns their ids.
+// ExpireIf forgets the producers for which idle returns true, and returns their ids. idle gets a
+// producer's id and the timestamp of its newest batch.
 func (t *Table) ExpireIf(idle func(id, newestMs int64) bool) (expired []int64) {
 	kept := t.ids[:0]
 	for _, id := range t.ids {
@@ -151,19 +154,17 @@ func (t *Table) ExpireIf(idle func(id, newestMs int64) bool) (expired []int64) {
 	return expired
 }
 
-//lesson:begin observe
-
-// Observe remembers a stored batch from its header alone, as opening a
-// log does. Control batches and batches without a producer id or a
-// sequence leave no trace.
+// Observe rebuilds a window after a restart. Opening a log calls it for each
+// stored batch, oldest first, and it adds the batch to its producer's window as
+// the original write did. All that it needs is in the batch's header.
 func (t *Table) Observe(b batch.Batch) {
 	if b.IsControl() || !b.HasProducerID() || !b.HasSequence() {
-		return
+		return // a transaction's marker, or a producer without idempotence
 	}
 	t.Update(b.ProducerID(), b.ProducerEpoch(), AppendedOf(b))
 }
 
-// AppendedOf gives what the window keeps of a stored batch.
+// AppendedOf reads the window's four numbers from the header of a stored batch.
 func AppendedOf(b batch.Batch) Appended {
 	return Appended{
 		LastSeq:     b.LastSequence(),
@@ -173,8 +174,7 @@ func AppendedOf(b batch.Batch) Appended {
 	}
 }
 
-//lesson:end observe
-
+// lookup returns a producer's window, or nil if the producer is unknown.
 func (t *Table) lookup(id int64) *Window {
 	i, ok := t.index[id]
 	if !ok {
@@ -183,6 +183,7 @@ func (t *Table) lookup(id int64) *Window {
 	return &t.chunks[i/chunkSize][i%chunkSize]
 }
 
+// add returns an empty window for a new producer.
 func (t *Table) add(id int64) *Window {
 	slot := len(t.ids)
 	if slot%chunkSize == 0 {

@@ -1,9 +1,10 @@
-// Package producer remembers what each idempotent producer wrote last, and judges every
-// batch against it before anything is written.
+// Package producer remembers the latest batches of each idempotent producer, and decides for every
+// new batch whether it is written.
 //
-// It does no I/O: partition calls it under its lock, and feeds it segment headers on
-// opening. Per producer id it keeps a window of the last five batches; sequences are
-// counted per producer and partition, inside 0..2147483647, and wrap to 0.
+// It does no I/O. Package partition calls it while holding the partition's lock, and passes it the
+// headers of the stored batches when a log is opened. Each producer id has a window of its last
+// five batches. Sequences count one producer's records in one partition. They run from 0 to
+// 2147483647, and then start again at 0.
 package producer
 
 import (
@@ -12,55 +13,52 @@ import (
 	"kaenlog/engine/batch"
 )
 
-// WindowSize is how many batches of a producer are remembered: batches, not records.
+// WindowSize is the number of batches, not records, that are remembered for each producer.
 //
-// Source: ProducerStateEntry.NUM_BATCHES_TO_RETAIN, 4.1.0; clients keep at most as many
-// requests in flight (max.in.flight.requests.per.connection).
+// Source: ProducerStateEntry.NUM_BATCHES_TO_RETAIN, 4.1.0. An idempotent client has at most this
+// many requests in flight (max.in.flight.requests.per.connection).
 const WindowSize = 5
 
-//lesson:begin remembered
-
-// Appended is what the window keeps of one batch; the first sequence
-// and the first offset are derived from it.
+// Appended is what the window remembers about one batch: four numbers, and none
+// of its records. Subtracting OffsetDelta from the last sequence and the last
+// offset gives the first sequence and the first offset.
 type Appended struct {
-	LastSeq     int32
-	OffsetDelta int32 // last - first, of offsets and of sequences
-	LastOffset  int64
-	TimestampMs int64 // the batch's max timestamp
+	LastSeq     int32 // the sequence of the last record
+	OffsetDelta int32 // the last offset minus the first
+	LastOffset  int64 // the offset of the last record
+	TimestampMs int64 // the latest timestamp of any record
 }
 
-//lesson:end remembered
-
-// FirstSeq gives the batch's base sequence.
+// FirstSeq returns the sequence of the batch's first record.
 func (a Appended) FirstSeq() int32 { return batch.DecrementSequence(a.LastSeq, a.OffsetDelta) }
 
-// FirstOffset gives the batch's base offset.
+// FirstOffset returns the offset of the batch's first record.
 func (a Appended) FirstOffset() int64 { return a.LastOffset - int64(a.OffsetDelta) }
 
-// Range gives the batch's sequences as "first..last".
+// Range returns the batch's sequences as "first..last".
 func (a Appended) Range() string { return Range(a.FirstSeq(), a.LastSeq) }
 
-// Range writes two sequences as "first..last".
+// Range formats two sequences as "first..last".
 func Range(first, last int32) string {
 	return strconv.Itoa(int(first)) + ".." + strconv.Itoa(int(last))
 }
 
-// Window is the state of one producer on one partition: constant size, no pointers. The
-// zero Window is a producer never seen.
+// Window holds the last five batches of one producer in one partition. It has
+// a fixed size and no pointers. The zero Window is empty.
 type Window struct {
-	batches [WindowSize]Appended // a ring; the oldest is at start
-	start   uint8
-	n       uint8
-	epoch   int16
+	batches [WindowSize]Appended // a ring buffer
+	start   uint8                // the index of the oldest batch
+	n       uint8                // the number of batches, at most WindowSize
+	epoch   int16                // the producer's epoch
 }
 
-// Len gives how many batches the window holds, 0 to WindowSize.
+// Len returns the number of batches in the window, from 0 to WindowSize.
 func (w *Window) Len() int { return int(w.n) }
 
-// Epoch gives the producer epoch that the window belongs to.
+// Epoch returns the producer epoch that the window belongs to.
 func (w *Window) Epoch() int16 { return w.epoch }
 
-// At gives the i-th batch, 0 being the oldest; i must be below Len.
+// At returns batch i, where 0 is the oldest. i must be less than Len.
 func (w *Window) At(i int) Appended {
 	if i < 0 || i >= int(w.n) {
 		panic("producer: window index out of range")
@@ -68,7 +66,7 @@ func (w *Window) At(i int) Appended {
 	return w.batches[(int(w.start)+i)%WindowSize]
 }
 
-// Expected gives the sequence that follows the newest batch, 0 for an empty window.
+// Expected returns the sequence that follows the newest batch, or 0 if the window is empty.
 func (w *Window) Expected() int32 {
 	if w.n == 0 {
 		return 0
@@ -76,7 +74,7 @@ func (w *Window) Expected() int32 {
 	return batch.IncrementSequence(w.At(int(w.n)-1).LastSeq, 1)
 }
 
-// Ranges gives the window as words, oldest first: "0..1", "2..3".
+// Ranges returns each batch's sequences as text, oldest first: "0..1", "2..3".
 func (w *Window) Ranges() []string {
 	rs := make([]string, 0, WindowSize)
 	for i := 0; i < w.Len(); i++ {
@@ -85,9 +83,9 @@ func (w *Window) Ranges() []string {
 	return rs
 }
 
-//lesson:begin window
-
-// push adds a batch; evicted tells whether the oldest fell out for it.
+// push adds a batch to the window, which is a ring buffer of WindowSize (five)
+// batches. If the window is full, push evicts the oldest batch and returns it.
+// The broker no longer recognises a retry of that batch.
 func (w *Window) push(a Appended) (out Appended, evicted bool) {
 	if w.n == WindowSize {
 		out, evicted = w.batches[w.start], true
@@ -99,8 +97,9 @@ func (w *Window) push(a Appended) (out Appended, evicted bool) {
 	return out, evicted
 }
 
-// find looks for a batch with exactly these sequences: half an
-// overlap, a subset or a merged retry is not found.
+// find returns the batch that has exactly this first and last sequence. A batch
+// that only overlaps one in the window is not found, and neither is a merged or
+// a split batch.
 func (w *Window) find(first, last int32) (Appended, bool) {
 	for i := 0; i < w.Len(); i++ {
 		if a := w.At(i); a.FirstSeq() == first && a.LastSeq == last {
@@ -109,5 +108,3 @@ func (w *Window) find(first, last int32) (Appended, bool) {
 	}
 	return Appended{}, false
 }
-
-//lesson:end window

@@ -66,6 +66,8 @@ func (x *indexes) note(b batch.Batch, pos int64) {
 	x.add(b.LastOffset(), b.MaxTimestamp(), pos, b.Size())
 }
 
+// add takes note of a batch that is written at the position pos. The batch gets
+// an index entry if more than interval bytes were written since the last entry.
 func (x *indexes) add(lastOffset, ts, pos, size int64) {
 	rel := int32(lastOffset - x.base)
 	if !x.any {
@@ -74,7 +76,6 @@ func (x *indexes) add(lastOffset, ts, pos, size int64) {
 	if ts > x.maxTimestamp {
 		x.maxTimestamp, x.maxTimestampRel = ts, rel
 	}
-	//lesson:begin index-entry
 	if x.bytesSinceEntry > x.interval {
 		entry := offsetEntry{rel: rel, pos: int32(pos)}
 		x.offsets = append(x.offsets, entry)
@@ -82,7 +83,6 @@ func (x *indexes) add(lastOffset, ts, pos, size int64) {
 		x.bytesSinceEntry = 0
 	}
 	x.bytesSinceEntry += size
-	//lesson:end index-entry
 }
 
 // noteTime adds a time entry when the largest timestamp grew since the last one.

@@ -159,15 +159,18 @@ func (l *Log) write(b batch.Batch, nowMs int64) error {
 	return nil
 }
 
+// shouldRoll reports whether the batch b must go into a new segment.
 func (l *Log) shouldRoll(b batch.Batch, nowMs int64) bool {
 	s, cfg := l.active(), l.limits()
-	//lesson:begin roll
-	if b.LastOffset()-s.base > math.MaxInt32 {
+	if b.LastOffset()-s.base > math.MaxInt32 { // too large for an index entry
 		return true // even if s is empty: the new one gets another name
 	}
-	return s.size > 0 && (s.size+b.Size() > cfg.SegmentBytes ||
-		l.isOld(s, b, nowMs) || s.idx.full(cfg.IndexBytes))
-	//lesson:end roll
+	if s.size == 0 {
+		return false
+	}
+	return s.size+b.Size() > cfg.SegmentBytes ||
+		l.isOld(s, b, nowMs) ||
+		s.idx.full(cfg.IndexBytes)
 }
 
 // isOld reports whether the active segment is older than segment.ms when b arrives.

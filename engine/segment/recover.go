@@ -10,40 +10,35 @@ import (
 
 // Report is what TruncateTail found and did.
 type Report struct {
-	Batches    int   // whole batches scanned
-	LastOffset int64 // last offset of the last whole batch; see HasLast
-	HasLast    bool  // false when no batch was whole
+	Batches    int   // the number of valid batches
+	LastOffset int64 // the last offset of the last valid batch; see HasLast
+	HasLast    bool  // false if there is no valid batch
 	Kept       int64 // bytes
 	Dropped    int64 // bytes
-	Gaps       []Gap // holes in the offsets: legal, compaction leaves them
-	Reason     error // why the first dropped byte is not part of the log; nil for none
+	Gaps       []Gap // missing offsets, which are not damage: compaction leaves them
+	Reason     error // what is wrong with the first dropped bytes; nil if none were dropped
 }
 
-// Gap is a hole in the offsets of a segment.
+// Gap is a range of offsets that a segment does not have.
 type Gap struct {
-	Pos         int64 // of the batch after the hole
+	Pos         int64 // of the batch after the gap
 	First, Last int64 // the missing offsets
 }
 
-// TruncateTail walks the last segment batch by batch, cuts the file at the first that is
-// not whole or not right, and rebuilds the indexes; the log end is the offset after the
-// last good batch. A good log is left byte for byte as it was, and doing it twice is doing
-// it once.
-//
-// A batch counts when its position plus its size is within the file, its CRC is right and
-// its base offset is not below the one expected.
+// TruncateTail recovers the log. It checks each batch of the last segment, cuts the file at the
+// first one that is incomplete or invalid, and rebuilds the indexes. The log end offset then
+// follows the last valid batch. It does not change a valid log, so a second call has no effect.
 //
 // If intact batches follow the damage, it cuts only with Config.CutIntactBatches: see CheckCut.
 //
-// Durability: the cut is durable when it returns (T1 to T3).
-// Errors: ErrIntactBatches, ErrBroken, ErrClosed, ErrOldFormat: nothing was changed. ErrWrite when
-// cutting failed, then the log takes no more and can be opened and recovered again.
+// Durability: the cut is durable when it returns (T1 to T3 in doc.go).
+// Errors: ErrIntactBatches, ErrBroken, ErrClosed or ErrOldFormat, and nothing has changed. ErrWrite
+// if the cut failed: the log then refuses writes until it is opened and recovered again.
 // Source: LogSegment.recover, 4.1.0.
 //
-// Differs from Kafka: only the last segment is looked at (Kafka: all from the recovery
-// point on), a base offset below the expected one ends the walk (Kafka notices only a last
-// offset below the segment's base, or an index entry out of order), and good messages of
-// magic 0 or 1 are not cut (Kafka reads them).
+// Differs from Kafka: Kafka checks every segment from its recovery point on. It notices an offset
+// that is too low only if it is below the segment's base offset, or puts an index entry out of
+// order. It reads valid messages of magic 0 or 1, where this returns ErrOldFormat.
 func (l *Log) TruncateTail() (Report, error) {
 	if err := l.Writable(); err != nil && !errors.Is(err, ErrTornTail) {
 		return Report{}, err
@@ -53,79 +48,108 @@ func (l *Log) TruncateTail() (Report, error) {
 	if err != nil {
 		return Report{}, fmt.Errorf("reading %s: %w", s.name(LogSuffix), err)
 	}
-	r, idx, err := l.scan(s, fileSize)
-	if err != nil {
+	return l.recoverSegment(s, fileSize)
+}
+
+// recoverSegment finds the last valid batch in the last segment's file, and
+// truncates the file after that batch.
+func (l *Log) recoverSegment(s *segment, fileSize int64) (Report, error) {
+	var r Report
+	idx := newIndexes(s.base, l.limits().IndexIntervalBytes)
+	scan := NewScanner(s.log, fileSize, s.base)
+	for scan.Next() { // until a batch has a wrong length, CRC or offset
+		idx.note(scan.Header(), scan.Pos())
+		l.reportValid(&r, s, scan)
+	}
+	if err := l.reportDamage(&r, s, scan); err != nil {
 		return r, err
 	}
-	kept := mark{r.Kept, s.base}
-	if r.HasLast {
-		kept.end = r.LastOffset + 1
+	kept := mark{size: scan.End(), end: scan.NextOffset()}
+	r.Kept, r.Dropped = kept.size, fileSize-kept.size
+
+	// A torn write has nothing intact after it. If intact batches do follow
+	// the damage, they may be acknowledged, so by default nothing is cut.
+	if err := l.checkSafeToCut(r, s, scan); err != nil {
+		return r, err
 	}
+	l.recovered(idx)
 	if r.Dropped > 0 {
-		if err := l.cut(s, fileSize, kept); err != nil {
+		// Cut off the invalid batch and all that follows it, and sync.
+		if err := l.truncateFile(s, fileSize, kept); err != nil {
 			return r, l.breakBy(err)
 		}
 	}
-	s.mu.Lock() // readers ask under it whether the segment is open
+	return r, l.resumeAt(kept, s, idx)
+}
+
+// reportValid adds the scanner's current batch to the report and to the trace.
+func (l *Log) reportValid(r *Report, s *segment, scan *Scanner) {
+	h := scan.Header()
+	r.Batches++
+	r.LastOffset, r.HasLast = h.LastOffset(), true
+	if n := scan.Gap(); n > 0 {
+		r.Gaps = append(r.Gaps, Gap{scan.Pos(), h.BaseOffset() - n, h.BaseOffset() - 1})
+	}
+	if l.cfg.Trace != nil {
+		l.cfg.emit(trace.BatchChecked{File: s.label, Pos: scan.Pos(), OK: true})
+	}
+}
+
+// reportDamage adds the batch that stopped the scan, if any, to the report and to the trace. It
+// returns an error if the scan stopped because the file could not be read.
+func (l *Log) reportDamage(r *Report, s *segment, scan *Scanner) error {
+	err := scan.Err()
+	if err == nil {
+		return nil
+	}
+	if !isDamage(err) {
+		return fmt.Errorf("reading %s: %w", s.name(LogSuffix), err)
+	}
+	r.Reason = s.at(err, 0)
+	l.cfg.emit(trace.BatchChecked{File: s.label, Pos: scan.Pos(), Reason: err.Error()})
+	return nil
+}
+
+// checkSafeToCut returns an error if the bytes after the valid batches hold messages of an old
+// format, or intact batches that the configuration does not allow to cut. It moves the scanner on.
+func (l *Log) checkSafeToCut(r Report, s *segment, scan *Scanner) error {
+	damagePos := r.damagePos(scan.Failed())
+	old, _, err := scan.OldBehind()
+	if err != nil {
+		return fmt.Errorf("reading %s: %w", s.name(LogSuffix), err)
+	}
+	if old != nil {
+		return s.at(old, 0)
+	}
+	if r.Dropped == 0 || l.cfg.CutIntactBatches {
+		return nil
+	}
+	err = CheckCut(s.log, r.Kept+r.Dropped, damagePos)
+	if errors.Is(err, ErrIntactBatches) {
+		return fmt.Errorf("%w; to keep them, salvage the log with klog recover --salvage; if "+
+			"the power failed while they were being written, open it with Config.CutIntactBatches",
+			s.at(err, 0))
+	}
+	if err != nil {
+		return fmt.Errorf("reading %s: %w", s.name(LogSuffix), err)
+	}
+	return nil
+}
+
+// resumeAt makes the log accept appends after the kept batches, and rewrites the index files.
+func (l *Log) resumeAt(kept mark, s *segment, idx *indexes) error {
+	s.mu.Lock() // readers hold it while they check that the segment is open
 	l.mu.Lock()
 	s.idx, s.size, l.torn, l.end = idx, kept.size, 0, kept.end
 	l.mu.Unlock()
 	s.mu.Unlock()
 	if err := s.closeIndexes(); err != nil {
-		return r, l.breakBy(err)
+		return l.breakBy(err)
 	}
 	if err := s.mendIndexes(); err != nil {
-		return r, l.breakBy(err)
+		return l.breakBy(err)
 	}
-	return r, nil
-}
-
-// scan checks every batch of the file and gathers the report and the indexes.
-func (l *Log) scan(s *segment, fileSize int64) (Report, *indexes, error) {
-	var r Report
-	idx := newIndexes(s.base, l.limits().IndexIntervalBytes)
-	scan := NewScanner(s.log, fileSize, s.base)
-	label := s.label
-	for scan.Next() {
-		h := scan.Header()
-		r.Batches++
-		r.LastOffset, r.HasLast = h.LastOffset(), true
-		if n := scan.Gap(); n > 0 {
-			r.Gaps = append(r.Gaps, Gap{scan.Pos(), h.BaseOffset() - n, h.BaseOffset() - 1})
-		}
-		idx.note(h, scan.Pos())
-		if l.cfg.Trace != nil {
-			l.cfg.emit(trace.BatchChecked{File: label, Pos: scan.Pos(), OK: true})
-		}
-	}
-	if err := scan.Err(); err != nil {
-		if !isDamage(err) {
-			return r, nil, fmt.Errorf("reading %s: %w", s.name(LogSuffix), err)
-		}
-		r.Reason = s.at(err, 0)
-		l.cfg.emit(trace.BatchChecked{File: label, Pos: scan.Pos(), Reason: err.Error()})
-	}
-	r.Kept, r.Dropped = scan.End(), fileSize-scan.End()
-	damagePos := r.damagePos(scan.Failed())
-	old, _, err := scan.OldBehind()
-	if err != nil {
-		return r, nil, fmt.Errorf("reading %s: %w", s.name(LogSuffix), err)
-	}
-	if old != nil {
-		return r, nil, s.at(old, 0)
-	}
-	if r.Dropped > 0 && !l.cfg.CutIntactBatches {
-		err := CheckCut(s.log, fileSize, damagePos)
-		if errors.Is(err, ErrIntactBatches) {
-			return r, nil, fmt.Errorf("%w; to keep them, salvage the log with klog recover --salvage; if "+
-				"the power failed while they were being written, open it with Config.CutIntactBatches",
-				s.at(err, 0))
-		} else if err != nil {
-			return r, nil, fmt.Errorf("reading %s: %w", s.name(LogSuffix), err)
-		}
-	}
-	l.recovered(idx)
-	return r, idx, nil
+	return nil
 }
 
 // damagePos returns where the damage begins, given the header at which the scan stopped, or nil.
@@ -140,14 +164,16 @@ func (r Report) damagePos(stoppedAt batch.Batch) int64 {
 	return r.Kept
 }
 
-func (l *Log) cut(s *segment, from int64, to mark) error {
+// truncateFile shortens a segment's file, which has the size from, and syncs it.
+func (l *Log) truncateFile(s *segment, from int64, to mark) error {
 	if err := s.log.Truncate(to.size); err != nil {
 		return fmt.Errorf("truncating %s: %w", s.name(LogSuffix), err)
 	}
 	l.cfg.emit(trace.Truncated{File: s.label, From: from, To: to.size})
 	s.cutTo(to)
 	err := l.syncLog(s, to)
-	if err != nil { // the next recovery's cut must be one that its sync writes (T3)
+	if err != nil {
+		// Restore the size, or the next recovery would find nothing to cut or to sync (T3 in doc.go).
 		err = takenBack(err, s.log.Truncate(from))
 	}
 	return err

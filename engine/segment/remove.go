@@ -158,7 +158,7 @@ func (l *Log) cutActive(idx *indexes, from int64, to mark) error {
 	s.label = l.cfg.segmentLabel(s.base)
 	l.start, l.end = min(l.start, to.end), to.end
 	l.mu.Unlock()
-	if err := l.cut(s, from, to); err != nil {
+	if err := l.truncateFile(s, from, to); err != nil {
 		return err
 	}
 	return s.mendIndexes()

@@ -48,8 +48,6 @@ func (l *Log) nameAt(base int64, suffix string) string {
 
 func (w *swap) marker() string { return w.name(markerInfix + strconv.FormatInt(w.end, 10)) }
 
-//lesson:begin swap-steps
-
 // run swaps in the .cleaned file. Each step is durable before the next
 // begins.
 func (w *swap) run() error {
@@ -66,8 +64,6 @@ func (w *swap) run() error {
 	}
 	return w.step("done", w.removeOld)
 }
-
-//lesson:end swap-steps
 
 func (w *swap) step(name string, change func() error) error {
 	err := change()

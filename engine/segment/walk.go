@@ -35,11 +35,11 @@ func (w *walk) follow(hint offsetEntry) int64 {
 	return h.Size()
 }
 
-// find goes to the first batch that ends at or above offset, or to the segment's end. The CRC
-// of what it walks over is not checked, apart from one batch: where offset seems to lie in a
-// hole, the batch before that hole must be whole, or damage could make offsets vanish.
+// find moves to the first batch that ends at or above offset, or to the end of
+// the segment. It checks no CRC on the way, with one exception. If offset seems
+// to be in a gap, the batch before the gap must be valid, or damage could make
+// offsets vanish.
 func (w *walk) find(offset int64) error {
-	//lesson:begin find
 	for w.pos < w.size {
 		h, err := w.look()
 		if err != nil {
@@ -53,7 +53,6 @@ func (w *walk) find(offset int64) error {
 		}
 		w.step(h)
 	}
-	//lesson:end find
 	return w.checkBefore()
 }
 

@@ -8,43 +8,34 @@ import (
 )
 
 const (
-	// LenPrefix is the size of the length in front of a payload.
+	// LenPrefix is the size of the length field that precedes a payload.
 	LenPrefix = 4
-	// MaxFrameBytes is the largest payload that is read; as large is still good.
+	// MaxFrameBytes is the size of the largest payload that ReadFrame accepts.
 	//
 	// Source: SocketServerConfigs, socket.request.max.bytes, 4.1.0.
 	MaxFrameBytes = 104857600
-	// RouteSize is how many bytes of a frame say where it goes.
+	// RouteSize is the number of bytes at the start of a frame that identify its request.
 	RouteSize = 12
 
-	// firstRead is what is allocated before any byte of the payload has arrived.
+	// firstRead is the size of the buffer that is allocated before any of the payload has arrived.
 	firstRead = 64 << 10
 )
 
-// AppendFrame appends payload with its length in front. A payload of more than MaxFrameBytes
-// makes a frame that the other side refuses.
+// AppendFrame appends the payload's length, and then the payload. The receiver refuses a payload of
+// more than MaxFrameBytes.
 func AppendFrame(dst, payload []byte) []byte {
 	dst = binary.BigEndian.AppendUint32(dst, uint32(len(payload)))
 	return append(dst, payload...)
 }
 
-// ReadFrame reads one frame from r and gives its payload, which may be empty. It takes no byte
-// more than the frame's own, and as many reads as r likes to make of it: a read that brings
-// less than was asked for is no error, the end of r is.
+// ReadFrame reads one frame from r: a length of four bytes, and then a payload
+// of that length. It returns the payload, which may be empty.
 //
-// The length is the other side's word. It is checked before anything is allocated, and even
-// then memory grows with the bytes that arrive, not with the length: at most 64 KiB, or twice
-// what has arrived.
-//
-// Errors: io.EOF as it is when r ends between two frames. ErrUnexpectedEOF when r ends inside
-// one, ErrInvalidData for a length below 0 or over MaxFrameBytes, ErrRead when r has any other
-// error; positions count from the frame's first byte. After each of the three r is of no use.
-//
+// Errors: io.EOF if r ends between two frames. After any other error, close the
+// connection: ErrUnexpectedEOF if r ends inside a frame, ErrInvalidData for an
+// invalid length, or ErrRead. Positions count from the frame's first byte.
 // Source: NetworkReceive.readFrom, 4.1.0.
-//
-// Differs from Kafka: it allocates the whole length at once, after the same check.
 func ReadFrame(r io.Reader) (payload []byte, err error) {
-	//lesson:begin read-frame
 	var prefix [LenPrefix]byte
 	n, err := io.ReadFull(r, prefix[:])
 	if err == io.EOF {
@@ -53,14 +44,19 @@ func ReadFrame(r io.Reader) (payload []byte, err error) {
 	if err != nil {
 		return nil, readError(err, 0, "size", n, LenPrefix)
 	}
+
+	// The sender chose this length, so check it before allocating any memory.
 	size := int32(binary.BigEndian.Uint32(prefix[:]))
-	if err := checkSize(size, 0); err != nil {
-		return nil, err
+	if size < 0 || size > MaxFrameBytes {
+		return nil, sizeError(size, 0)
 	}
 	return readPayload(r, int(size))
-	//lesson:end read-frame
 }
 
+// readPayload reads exactly size bytes. Its buffer starts at 64 KiB and doubles whenever it is
+// full, so a sender that announces a large frame and sends nothing uses little memory.
+//
+// Differs from Kafka: Kafka allocates the whole size at once.
 func readPayload(r io.Reader, size int) ([]byte, error) {
 	arrived := 0
 	if buffer, ok := r.(*bytes.Buffer); ok {
@@ -83,15 +79,13 @@ func readPayload(r io.Reader, size int) ([]byte, error) {
 	}
 }
 
-// checkSize holds a frame's length against what is allowed, at least the bytes given.
-func checkSize(size, least int32) error {
-	if size < least || size > MaxFrameBytes {
-		return ErrInvalidData.At(0, "size", itoa(size), itoa(least)+" to "+itoa(MaxFrameBytes))
-	}
-	return nil
+// sizeError returns the error for a frame whose length is not between least and MaxFrameBytes.
+func sizeError(size, least int32) error {
+	return ErrInvalidData.At(0, "size", itoa(size), itoa(least)+" to "+itoa(MaxFrameBytes))
 }
 
-// readError tells the end of a connection from its breaking. base is where the field begins.
+// readError returns ErrUnexpectedEOF if the connection has ended inside a field, and ErrRead if it
+// has failed. base is the position of the field in the frame.
 func readError(err error, base int, field string, have, want int) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return endsIn(int64(base+have), field, bytesText(have), bytesText(want))
@@ -99,19 +93,19 @@ func readError(err error, base int, field string, have, want int) error {
 	return ErrRead.At(int64(base+have), field, bytesText(have), bytesText(want)).WithCause(err)
 }
 
-// Route is what the first 12 bytes of a frame say.
+// Route holds the fields in the first 12 bytes of a frame.
 type Route struct {
-	Size          int32 // bytes behind the length: the payload's
+	Size          int32 // of the payload
 	APIKey        int16
 	APIVersion    int16
 	CorrelationID int32
 }
 
-// PeekRoute reads the first RouteSize bytes of a frame, length included, and looks at no
-// other: enough to know what it asks for and whom to answer.
+// PeekRoute decodes the first RouteSize bytes of a frame, which begins with its length. They are
+// enough to choose a handler for the request, and to match the response to it.
 //
-// Errors: ErrUnexpectedEOF for fewer bytes; ErrInvalidData for a length that is not allowed, or
-// that leaves no room for the three fields: the bytes read for them would be another frame's.
+// Errors: ErrUnexpectedEOF for fewer bytes. ErrInvalidData for a length that is too large, or too
+// small to hold the three other fields, whose bytes would then belong to the next frame.
 func PeekRoute(frame []byte) (Route, error) {
 	if len(frame) < RouteSize {
 		return Route{}, endsIn(int64(len(frame)), "frame", bytesText(len(frame)),
@@ -124,8 +118,9 @@ func PeekRoute(frame []byte) (Route, error) {
 		APIVersion:    int16(be.Uint16(frame[6:])),
 		CorrelationID: int32(be.Uint32(frame[8:])),
 	}
-	if err := checkSize(route.Size, RouteSize-LenPrefix); err != nil {
-		return Route{}, err
+	const least = RouteSize - LenPrefix
+	if route.Size < least || route.Size > MaxFrameBytes {
+		return Route{}, sizeError(route.Size, least)
 	}
 	return route, nil
 }

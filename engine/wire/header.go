@@ -5,18 +5,20 @@ import (
 	"math"
 )
 
-// RequestHeader is what stands in front of every request's body. The tagged fields of header
-// version 2 are not here: Kafka has defined none, and unknown ones are skipped.
+// RequestHeader is the start of every request's payload. The body follows it.
+//
+// Header version 2 also has a list of tagged fields. Kafka has defined no such
+// field, so a reader skips the list.
 type RequestHeader struct {
-	APIKey        int16
-	APIVersion    int16
-	CorrelationID int32   // the response carries it back
-	ClientID      *string // nil: null
+	APIKey        int16   // the operation: 0 is Produce, and 1 is Fetch
+	APIVersion    int16   // the version of the body's format
+	CorrelationID int32   // chosen by the client, and copied into the response
+	ClientID      *string // the client's name, or nil if it has none
 }
 
-// AppendRequestHeader appends h as header version 1 or 2. Version 2 has one byte more, the
-// count of its tagged fields, which are none. A client id must be of at most 32767 bytes, as
-// its length field says no more: a longer one is a fault of the caller's, and panics.
+// AppendRequestHeader appends h as header version 1 or 2. Version 2 has one more byte, the count of
+// its tagged fields, which is 0. It panics if the client id has more than 32767 bytes, the largest
+// number that its length field can hold.
 //
 // Source: RequestHeader.json, 4.1.0: validVersions 1-2, flexibleVersions 2+, and client_id
 // with "flexibleVersions": "none".
@@ -40,13 +42,13 @@ func AppendRequestHeader(dst []byte, h RequestHeader, version int16) []byte {
 	return dst
 }
 
-// DecodeRequestHeader reads a header of version 1 or 2 from the start of b, a payload; rest
-// is what follows it. Which version it is, b does not say: api key and version do.
+// DecodeRequestHeader decodes a header of version 1 or 2 at the start of the payload b, and returns
+// the bytes after it. A header does not state its version: that follows from the API key and the
+// API version.
 //
-// Errors: ErrUnexpectedEOF when b ends inside the header, a client id longer than b included;
-// ErrInvalidData for a varint that does not end.
-//
-// Source: RequestHeader.parse, 4.1.0. Any negative length is a null client id, as there.
+// Errors: ErrUnexpectedEOF if b ends inside the header, or ErrInvalidData for a varint that is too
+// long.
+// Source: RequestHeader.parse, 4.1.0. As in Kafka, any negative length means no client id.
 func DecodeRequestHeader(b []byte, version int16) (h RequestHeader, rest []byte, err error) {
 	r := reader{b: b}
 	h = r.requestHeader(version)
@@ -56,6 +58,8 @@ func DecodeRequestHeader(b []byte, version int16) (h RequestHeader, rest []byte,
 	return h, b[r.pos:], nil
 }
 
+// requestHeader reads the fields of a request's header, in the order in which
+// the client sends them. If the payload ends too soon, r.err is set.
 func (r *reader) requestHeader(version int16) RequestHeader {
 	h := RequestHeader{
 		APIKey:        r.int16("api_key"),
@@ -64,7 +68,7 @@ func (r *reader) requestHeader(version int16) RequestHeader {
 		ClientID:      r.nullableString("client_id"),
 	}
 	if version >= 2 {
-		r.skipTags()
+		r.skipTags() // at least one byte: the tag count
 	}
 	return h
 }

@@ -26,8 +26,8 @@ var mutations = slices.Concat(syncMutations, appendMutations, cleaningMutations,
 	consumerProtocolMutations, auditMutations)
 
 var writeDuplicates = []edit{{produceFile,
-	"\t\tcase producer.Duplicate:\n",
-	"\t\tcase producer.Duplicate + 7: // no verdict has this value\n"}}
+	"\tcase producer.Duplicate:\n",
+	"\tcase producer.Duplicate + 7: // no verdict has this value\n"}}
 
 var produceMutations = []mutation{
 	{
@@ -82,8 +82,8 @@ var produceMutations = []mutation{
 	{
 		name: "judge skipped",
 		edits: []edit{{produceFile,
-			"\t\tv = p.judge(sent, rules)\n",
-			"\t\tv.Got = sent.BaseSequence()\n"}},
+			"r.Verdict = p.judge(sent, rules)",
+			"r.Verdict.Got = sent.BaseSequence()"}},
 		packages: []string{"./engine/partition", "./engine/demo"},
 	},
 	{
@@ -92,14 +92,11 @@ var produceMutations = []mutation{
 		// others use it every time; without it, the test would notice on some days only.
 		name: "judged outside the lock",
 		edits: []edit{
-			{produceFile,
-				"\tvar v producer.Verdict\n\tjudged := sent.HasProducerID()\n\tif judged {\n" +
-					"\t\tv = p.judge(sent, rules)\n",
-				"\tif judged {\n"},
+			{produceFile, "r.Verdict = p.judge(sent, rules)", "r.Verdict = v"},
 			{produceFile,
 				"func (p *Partition) append(sent batch.Batch, rules *ProduceRules) Result {\n",
 				"func (p *Partition) append(sent batch.Batch, rules *ProduceRules) Result {\n" +
-					"\tvar v producer.Verdict\n\tjudged := sent.HasProducerID()\n\tif judged {\n" +
+					"\tvar v producer.Verdict\n\tif sent.HasProducerID() {\n" +
 					"\t\tp.mu.Lock()\n\t\tv = p.judge(sent, rules)\n\t\tp.mu.Unlock()\n" +
 					"\t\truntime.Gosched()\n\t}\n"},
 			{produceFile, "\t\"errors\"\n", "\t\"errors\"\n\t\"runtime\"\n"},
@@ -117,9 +114,9 @@ var produceMutations = []mutation{
 	{
 		name: "length check after the allocation",
 		edits: []edit{{"engine/wire/frame.go",
-			"\tif err := checkSize(size, 0); err != nil {\n",
+			"\tif size < 0 || size > MaxFrameBytes {\n",
 			"\tpayload = make([]byte, max(size, 0))\n" +
-				"\tif err := checkSize(size, 0); err != nil {\n"}},
+				"\tif size < 0 || size > MaxFrameBytes {\n"}},
 		packages: []string{"./engine/wire"},
 	},
 	{

@@ -21,9 +21,9 @@ var syncMutations = []mutation{
 	{
 		name: "the broker syncs only the first partition of a request",
 		edits: []edit{{"engine/internal/server/broker/produce.go",
-			"\t\tif p != nil {\n\t\t\tif e.Err = p.commit(",
-			"\t\tif p != nil && i > 0 {\n\t\t\tp.Log.AdvanceHighWatermark(e.Last + 1)\n" +
-				"\t\t} else if p != nil {\n\t\t\tif e.Err = p.commit("}},
+			"\t\t\te.Err = p.syncAndPublish(e.Last + 1)\n",
+			"\t\t\tif i > 0 {\n\t\t\t\tp.Log.AdvanceHighWatermark(e.Last + 1)\n" +
+				"\t\t\t} else {\n\t\t\t\te.Err = p.syncAndPublish(e.Last + 1)\n\t\t\t}\n"}},
 		packages: powerCuts,
 		run:      "DataRoot",
 	},

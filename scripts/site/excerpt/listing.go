@@ -8,8 +8,11 @@ import (
 	"kaenlog/scripts/site/source"
 )
 
-// listingFormat fits the column of prose beside a player.
-var listingFormat = format{tabWidth: 2, maxColumns: 52}
+// A listing must fit the column of prose beside a player.
+const (
+	listingColumns = 52
+	listingTab     = "  "
+)
 
 // markerLine matches a marker in a language whose comments begin with "//" or "#".
 var markerLine = regexp.MustCompile(`^\s*(?://|# )lesson:(.*)`)
@@ -35,7 +38,7 @@ func NewListing(file, text string, errs *source.Errors) Listing {
 		if i > 0 {
 			listing.Lines = append(listing.Lines, Line{IsGap: true})
 		}
-		listing.Lines = append(listing.Lines, markLines(s.code(lines, listingFormat, errs))...)
+		listing.Lines = append(listing.Lines, markLines(s.code(lines, errs))...)
 	}
 	if !slices.ContainsFunc(listing.Lines, func(line Line) bool { return line.IsMarked }) {
 		errs.Add(source.Start(file), "want an excerpt with lesson:mark before the line that matters")

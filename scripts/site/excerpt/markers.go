@@ -48,16 +48,13 @@ func pairMarkers(markers []marker, errs *source.Errors) (spans []span) {
 	return spans
 }
 
-// format says how an excerpt fits its place on the page.
-type format struct{ tabWidth, maxColumns int }
-
 // code returns the lines of a file that are between the span's markers, with tabs expanded and
 // without their common indentation or the blank lines around them.
-func (s span) code(file []string, f format, errs *source.Errors) string {
+func (s span) code(file []string, errs *source.Errors) string {
 	var lines []string
-	indent := f.maxColumns
+	indent := listingColumns
 	for _, line := range file[s.begin.Line : s.end.Line-1] {
-		line = strings.ReplaceAll(line, "\t", strings.Repeat(" ", f.tabWidth))
+		line = strings.ReplaceAll(line, "\t", listingTab)
 		lines = append(lines, line)
 		if rest := strings.TrimLeft(line, " "); rest != "" {
 			indent = min(indent, len(line)-len(rest))
@@ -65,9 +62,9 @@ func (s span) code(file []string, f format, errs *source.Errors) string {
 	}
 	for i, line := range lines {
 		lines[i] = line[min(indent, len(line)):]
-		if columns := utf8.RuneCountInString(lines[i]); columns > f.maxColumns {
+		if columns := utf8.RuneCountInString(lines[i]); columns > listingColumns {
 			pos := source.Pos{File: s.begin.File, Line: s.begin.Line + 1 + i}
-			errs.Add(pos, "excerpt line has %d columns; the limit is %d", columns, f.maxColumns)
+			errs.Add(pos, "excerpt line has %d columns; the limit is %d", columns, listingColumns)
 		}
 	}
 	code := strings.Trim(strings.Join(lines, "\n"), "\n")

@@ -4,7 +4,9 @@ package highlight
 import (
 	"fmt"
 	"html/template"
+	"iter"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/alecthomas/chroma/v3"
@@ -27,23 +29,43 @@ var classes = []struct {
 
 // HTML returns code as HTML, with its tokens in spans. The file's extension is its language.
 func HTML(file, code string) (template.HTML, error) {
-	lexer := lexers.Get(strings.TrimPrefix(path.Ext(file), "."))
-	if lexer == nil {
-		return "", fmt.Errorf("cannot highlight %q: unknown language", file)
-	}
-	tokens, err := chroma.Coalesce(lexer).Tokenise(code)
+	tokens, err := tokenise(file, code)
 	if err != nil {
 		return "", err
 	}
+	return render(slices.Collect(tokens)), nil
+}
+
+// Lines is HTML for each line of the code, with its line break. No span crosses a line.
+func Lines(file, code string) (lines []template.HTML, err error) {
+	tokens, err := tokenise(file, code)
+	if err != nil {
+		return nil, err
+	}
+	for line := range chroma.SplitTokensIntoLines(tokens) {
+		lines = append(lines, render(line))
+	}
+	return lines, nil
+}
+
+func tokenise(file, code string) (iter.Seq[chroma.Token], error) {
+	lexer := lexers.Get(strings.TrimPrefix(path.Ext(file), "."))
+	if lexer == nil {
+		return nil, fmt.Errorf("cannot highlight %q: unknown language", file)
+	}
+	return chroma.Coalesce(lexer).Tokenise(code)
+}
+
+func render(tokens []chroma.Token) template.HTML {
 	var b strings.Builder
-	for t := range tokens {
+	for _, t := range tokens {
 		text := template.HTMLEscapeString(t.Value)
-		if class := classOf(t.Type); class != "" {
+		if class := classOf(t.Type); class != "" && text != "" {
 			text = `<span class="` + class + `">` + text + `</span>`
 		}
 		b.WriteString(text)
 	}
-	return template.HTML(b.String()), nil
+	return template.HTML(b.String())
 }
 
 func classOf(t chroma.TokenType) string {

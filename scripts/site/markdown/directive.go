@@ -20,7 +20,7 @@ type Directive struct {
 
 var containers = []string{
 	"quiz", "predict", "note", "guide", "answer", "exercise", "incident", "code", "demos", "tools",
-	"level", "downloads",
+	"level", "downloads", "excerpt",
 }
 
 var kindDirective = ast.NewNodeKind("Directive")

@@ -3,11 +3,11 @@
 // Everything that a page shows about the engine comes from running the engine during the build.
 // The build fails, with file and line, if a run differs from its golden file, a translation differs
 // in structure, a link is broken, an exercise is unsolvable or has a shortcut, a guided step breaks
-// its promise, or a reference, excerpt, program or guide is unused.
+// its promise, or a reference, program or guide is unused.
 //
 // A page is a sequence of parts (part.go). A part has prose, and may have exhibits that are shown
-// beside it. The first seven are players. A player is the only exhibit of its part, so diagrams and
-// code then stand in the prose.
+// beside it. The first seven are players. A player is the only exhibit of its part, so a diagram
+// then stands in the prose, and an excerpt begins a new part.
 //
 //	:::guide NAME … :::         a <klog-playground>, and a numbered list of the steps that drive
 //	                            it; package guide reads what they do
@@ -19,9 +19,8 @@
 //	:::incident NAME … :::      all of the page on-call-NAME: an alert, hints and a debrief;
 //	                            package incident reads its script, goals and changes
 //	:::incidents                a card for each incident
-//	:::level LESSON [EXCERPT…] … :::
-//	                            all of the page workshop-NAME: its hints, the lesson that it
-//	                            practises, and the Go in its debrief; package level has the rest
+//	:::level LESSON … :::       the page workshop-NAME: its hints, and the lesson that it practises.
+//	                            What follows goes into its debrief; package level has the rest
 //	:::levels                   a card for each level
 //	:::demos … :::              the front page's cards of the three demos, with one Run button
 //	:::tools … :::              its cards of the workshop, On call and the settings check
@@ -30,7 +29,7 @@
 //	:::audit                    a <klog-audit>, which checks the reader's settings
 //	:::trace DEMO#NAME          a byte layout or a sketch: see diagrams
 //	:::http                     a form that sends requests to the HTTP API
-//	```go lesson=NAME           the code between //lesson:begin NAME and //lesson:end NAME
+//	:::excerpt NAME … :::       a title, and the engine's declaration NAME, such as wire.ReadFrame
 //
 // A scenario that Kafka has confirmed gets a badge, from its recording (confirmed.go).
 //
@@ -57,11 +56,13 @@
 //	                            id, and ",id" after the value omits thousands separators
 //	{{embed:size FILE}}         a fact about the element's files; also in code blocks
 //	[^key]                      a citation of site/content/references
-//	[text](page#id)             a link; [text](term:id) links to the glossary, and
-//	                            [text](manual:page#id) to the manual
+//	[text](page#id)             a link; [text](term:id) links to the glossary,
+//	                            [text](manual:page#id) to the manual, and [text](source:NAME) to a
+//	                            declaration or a file of the engine, such as wire/frame.go
 //
 // The manual's pages are plain Markdown, which package manual reads. They get the course's header,
-// a sidebar (manual.go) and a search of their own (manualsearch.go).
+// a sidebar (manual.go) and a search of their own (manualsearch.go). Beside them is a page for each
+// file of the engine that the course shows or links to (enginecode.go).
 //
 // Load (sources.go) plays the course's scripts.
 // Render (page.go) works in phases and stops after the first that finds errors: load the data

@@ -8,7 +8,6 @@ import (
 	"github.com/yuin/goldmark/v2/ast"
 	east "github.com/yuin/goldmark/v2/extension/ast"
 
-	"kaenlog/scripts/site/highlight"
 	"kaenlog/scripts/site/markdown"
 )
 
@@ -41,12 +40,6 @@ func (l *layout) block(n ast.Node) {
 		l.count[n.Name]++
 		l.directive(n)
 		return
-	case *ast.CodeBlock:
-		if _, name := l.fenceInfo(n); name != "" {
-			l.addToOutline(n, "excerpt "+name)
-			l.add(n, block{kind: figure, html: l.excerpt(n, name)})
-			return
-		}
 	case *ast.Heading:
 		l.heading(n)
 		return
@@ -119,6 +112,8 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.add(n, block{kind: tool, wide: true, html: l.pictureKey()})
 	case "trace":
 		l.add(n, block{kind: figure, html: l.picture(n)})
+	case "excerpt":
+		l.add(n, block{kind: listing, html: l.excerpt(n)})
 	case "http":
 		l.add(n, block{kind: tool, html: l.httpForm(n)})
 	default:
@@ -164,7 +159,7 @@ func (l *layout) proseDirective(n *markdown.Directive) {
 	default:
 		l.errorf(n, "unknown directive %q: use golden, playground, guide, exercise, inspector, "+
 			"audit, key, trace, http, quiz, predict, note, references, glossary, script, element, "+
-			"code, setup or subject", ":::"+n.Name)
+			"code, excerpt, setup or subject", ":::"+n.Name)
 	}
 }
 
@@ -217,18 +212,4 @@ func (l *layout) note(n *markdown.Directive) template.HTML {
 		l.section.hasNote = true
 	}
 	return l.execute("note", l.html(markdown.Children(n)...))
-}
-
-func (l *layout) excerpt(n ast.Node, name string) template.HTML {
-	x, ok := l.excerpts[name]
-	if !ok {
-		l.errorf(n, "no //lesson:begin %s in engine/, wasm/ or scripts/", name)
-		return ""
-	}
-	l.used[x.Pos] = true
-	code, err := highlight.HTML(x.File, x.Code)
-	if err != nil {
-		l.errorf(n, "%v", err)
-	}
-	return l.execute("excerpt", fields{"File": x.File, "Code": code})
 }

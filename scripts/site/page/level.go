@@ -93,8 +93,7 @@ func (d *document) layOutLevel() {
 
 func (l *layout) levelView(n *markdown.Directive) levelView {
 	lv := l.levelOf(l.Name)
-	args := strings.Fields(n.Arg)
-	lessonPage, _, _ := strings.Cut(args[0], "#")
+	lessonPage, _, _ := strings.Cut(n.Arg, "#")
 	situation, byteLayout, _ := strings.Cut(lv.Task.Task, "\n ")
 	view := levelView{
 		Level:        lv,
@@ -103,7 +102,7 @@ func (l *layout) levelView(n *markdown.Directive) levelView {
 		Heading:      l.html(l.root.FirstChild()),
 		Situation:    situation,
 		Hints:        l.hints(markdown.Children(n)),
-		LessonURL:    l.href(mention{l.pos(n), args[0]}),
+		LessonURL:    l.href(mention{l.pos(n), n.Arg}),
 		LessonTitle:  l.titleOf(lessonPage),
 		StartCode:    l.starlark(n, lv.Task.Program),
 		SolutionCode: l.starlark(n, lv.Solution),
@@ -113,9 +112,6 @@ func (l *layout) levelView(n *markdown.Directive) levelView {
 	if byteLayout != "" {
 		view.Layout = " " + byteLayout
 	}
-	for _, name := range args[1:] {
-		view.Excerpts = append(view.Excerpts, l.excerpt(n, name))
-	}
 	if lv.Track.Name == "application" {
 		view.ClientCallsURL = l.href(mention{l.pos(n), clientCallsPage})
 	}
@@ -123,7 +119,12 @@ func (l *layout) levelView(n *markdown.Directive) levelView {
 		view.OnCall = l.onCallLink(p)
 	}
 	for block := n.NextSibling(); block != nil; block = block.NextSibling() {
-		view.RealProgram += l.realProgram(block)
+		if box, isDirective := block.(*markdown.Directive); isDirective && box.Name == "excerpt" {
+			l.addToOutline(box, ":::excerpt "+box.Arg)
+			view.Excerpts = append(view.Excerpts, l.excerpt(box))
+		} else {
+			view.RealProgram += l.realProgram(block)
+		}
 	}
 	return view
 }
@@ -135,7 +136,7 @@ func (l *layout) realProgram(n ast.Node) template.HTML {
 		return l.program(box)
 	}
 	if n.Kind() != ast.KindParagraph {
-		l.errorf(n, "want only :::code or paragraphs after :::level")
+		l.errorf(n, "want only :::code, :::excerpt or paragraphs after :::level")
 		return ""
 	}
 	return l.html(n)

@@ -79,7 +79,7 @@ func TestAMistakeInALevelIsReported_CI(t *testing.T) {
 		{"content/workshop/produce.star", "log.sync()", "pass", "the solution does not hold"},
 		{enOutboxPage, "# Save it", "# Keep it", "want the engine's title"},
 		{enOutboxPage, ":::level", "Prose.\n\n:::level", "want an h1, and then :::level LESSON"},
-		{enOutboxPage, "\n:::\n", "\n:::\n\n- A list.\n", "want only :::code or paragraphs"},
+		{enOutboxPage, "\n:::\n", "\n:::\n\n- A list.\n", "want only :::code, :::excerpt or"},
 		{enOutboxPage, ":::level lesson", ":::level lost", `link to unknown page "lost"`},
 	} {
 		t.Run(tc.want, func(t *testing.T) {

@@ -122,7 +122,7 @@ type manualView struct {
 	CourseDir      string // from this page to those of the course
 	Menus          menus
 	Search         searchBox
-	Sidebar        *sidebar
+	Sidebar        *sidebar // nil for a file of the engine
 	Previous, Next *menuLink
 	Opening, Body  template.HTML // before and from the first h2
 	Contents       []*section
@@ -142,12 +142,17 @@ func (c *course) renderManual() map[string][]byte {
 	return files
 }
 
-func (e *edition) manualView(p *manual.Page) *manualView {
-	d := e.manualDocument(p)
-	v := &manualView{document: d, Assets: e.assets, Path: ManualDir + p.Name + ".html",
-		CourseDir: e.Root + e.Dir}
+// newManualView returns a page in the manual's folder that has only the header and the footer.
+func (e *edition) newManualView(d *document) *manualView {
+	v := &manualView{document: d, Assets: e.assets, Path: d.Name + ".html", CourseDir: e.Root + e.Dir}
 	v.Menus = d.menus(v.CourseDir)
 	v.Search = e.manualSearchBox()
+	return v
+}
+
+func (e *edition) manualView(p *manual.Page) *manualView {
+	d := e.manualDocument(p)
+	v := e.newManualView(d)
 	v.Sidebar = e.sidebarOf(v.Path)
 	v.Previous, v.Next = v.Sidebar.neighbours()
 	for _, n := range markdown.Children(d.root) {

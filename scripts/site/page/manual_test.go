@@ -47,7 +47,7 @@ func TestAManualPageHasTheHeaderItsTextAndTheSidebar(t *testing.T) {
 
 func TestOnlyTheCoursePageThatTheManualListsHasItsSidebar(t *testing.T) {
 	for name, page := range renderWithManual(t, Site) {
-		want := strings.HasPrefix(name, ManualDir) || name == "en/glossary.html"
+		want := strings.HasPrefix(name, ManualDir) && name != samplePage || name == "en/glossary.html"
 		if got := strings.Contains(string(page), `class="sidebar"`); got != want {
 			t.Errorf("%s has a sidebar: %v, want %v", name, got, want)
 		}

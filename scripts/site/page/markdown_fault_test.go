@@ -36,16 +36,19 @@ func TestMarkdownOfAnotherKindIsRefused_CI(t *testing.T) {
 		{"code by indentation", beforeIt(playground, "    x := 1"), thLesson, "    x := 1",
 			"indented code"},
 		{"code in a language of its own", both("lesson", "```console", "```bash"), thLesson, "```bash",
-			"want ```go lesson=NAME"},
+			"want ```text, ```console, or :::excerpt"},
 		{"Go code typed into the page", both("lesson", "```console", "```go"), thLesson, "```go\n$",
-			"want ```go lesson=NAME"},
-		{"lesson code typed into the page", both("lesson", "lesson=sample\n", "lesson=sample\nx := 1\n"),
-			thLesson, "```go lesson", "leave the block empty"},
-		{"lesson code in a list", both("lesson", "```go lesson=sample\n```",
-			"- x\n\n  ```go lesson=sample\n  ```"),
-			thLesson, "```go lesson", "an excerpt cannot be inside"},
-		{"lesson code that is not there", both("lesson", "lesson=sample", "lesson=simple"),
-			thLesson, "lesson=simple", "no //lesson:begin simple"},
+			"want ```text, ```console, or :::excerpt"},
+		{"an excerpt with more than a title", both("lesson", " `cut`\n", " `cut`\n\nMore.\n"),
+			thLesson, ":::excerpt", "want the excerpt's title"},
+		{"a declaration that is not there", both("lesson", "sample.cut", "sample.cat"),
+			thLesson, ":::excerpt", "engine/sample does not declare cat"},
+		{"a declaration without a doc comment", both("lesson", "sample.cut", "sample.bare"),
+			thLesson, ":::excerpt", "engine/sample/sample.go:11 has no doc comment"},
+		{"a link to a declaration that is not there", beforeIt(playground, "[x](source:sample.cat)"),
+			thLesson, "[x]", "does not declare cat"},
+		{"a link to a Go file that is not there", beforeIt(playground, "[x](source:sample/a.go)"),
+			thLesson, "[x]", "link to source:sample/a.go"},
 		{"a picture without a name", both("lesson", ":::trace produce#batch", ":::trace produce"),
 			thLesson, ":::trace", "want :::trace DEMO#NAME"},
 		{"a picture that is not there", both("lesson", ":::trace produce#batch",
@@ -142,10 +145,10 @@ func TestTranslationsOfAnotherShapeAreRefused_CI(t *testing.T) {
 			edit(t, s, enIndex, ":::golden recovery\n", ":::golden 07-idem\n")
 			edit(t, s, enIndex, ":::golden 07-idem\n", ":::golden recovery\n")
 		}, enIndex, ":::golden recovery", "found :::golden recovery"},
-		{"a picture left out", in(enLesson, ":::trace produce#batch\n", ""), enLesson, "```go lesson",
-			"found excerpt sample"},
-		{"code left out", in(enLesson, "```go lesson=sample\n```\n", ""), enLesson, ":::note",
-			"found :::note kafka"},
+		{"a picture left out", in(enLesson, ":::trace produce#batch\n", ""), enLesson, ":::excerpt",
+			"found :::excerpt sample.cut"},
+		{"code left out", in(enLesson, ":::excerpt sample.cut\nHow to `cut`\n:::\n", ""), enLesson,
+			":::note", "found :::note kafka"},
 		{"a note left out", in(enLesson, ":::note kafka\nKafka does it like this[^cut].\n:::\n", ""),
 			enLesson, "| topic", "found a table"},
 		{"another quiz", in(enLesson, ":::quiz survives", ":::quiz remains"), enLesson, ":::quiz",
@@ -164,13 +167,4 @@ func TestTranslationsOfAnotherShapeAreRefused_CI(t *testing.T) {
 		{"a chapter in one language only", in(enLesson, "golden: recovery\n", ""), enLesson, "",
 			`golden is "" here but "recovery" in site/content/th/lesson.md`},
 	})
-}
-
-func TestAnUnusedExcerptIsRefused(t *testing.T) {
-	repo := sampleRepo()
-	repo["wasm/a.go"] = &fstest.MapFile{Data: []byte("\n//lesson:begin idle\nx\n//lesson:end idle\n")}
-	_, err := render(copySite(t), testAssets, repo)
-	if err == nil || err.Error() != `wasm/a.go:2: no page shows the excerpt "idle"` {
-		t.Errorf("got %v", err)
-	}
 }

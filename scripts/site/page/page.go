@@ -4,6 +4,7 @@ import (
 	"html/template"
 	"strings"
 
+	"kaenlog/scripts/site/excerpt"
 	"kaenlog/scripts/site/linebreak"
 	"kaenlog/scripts/site/messages"
 	"kaenlog/scripts/site/source"
@@ -66,7 +67,10 @@ type course struct {
 	terms      map[string]*source.Node
 	references map[string]*source.Node
 	runs       map[string][]byte   // the files of recorded runs, by path
-	used       map[source.Pos]bool // references, excerpts, programs and guides that a page uses
+	used       map[source.Pos]bool // references, programs and guides that a page uses
+
+	declarations *excerpt.Index
+	sourceFiles  map[string]bool // the engine's files that a page shows or links to
 
 	misspellings []misspelling // of the terms
 }

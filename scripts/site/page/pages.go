@@ -104,11 +104,6 @@ func (c *course) checkPages() {
 	c.checkTermsAreIntroduced()
 	c.checkGuidesAreUsed()
 	c.checkProgramsAreUsed()
-	for name, x := range c.excerpts {
-		if !c.used[x.Pos] {
-			c.errs.Add(x.Pos, "no page shows the excerpt %q", name)
-		}
-	}
 }
 
 func (d *document) checkLinks() {

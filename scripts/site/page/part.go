@@ -23,10 +23,11 @@ type block struct {
 type blockKind int
 
 const (
-	prose  blockKind = iota
-	figure           // a code excerpt or a diagram
-	player           // a playground or a demo
-	tool             // the inspector or the HTTP form
+	prose   blockKind = iota
+	figure            // a diagram
+	listing           // an excerpt of the engine, which is too wide for the column of prose
+	player            // a playground or a demo
+	tool              // the inspector or the HTTP form
 )
 
 // part is a run of prose and the exhibits beside it. A player is the only exhibit of its part, and
@@ -76,17 +77,17 @@ func arrange(blocks []block) (parts []*part) {
 }
 
 // partLength returns how many blocks the first part has. A part ends at the next h2. With a player
-// it also ends where the next player or tool is introduced; without, where prose follows an
-// exhibit.
+// it also ends where the next player, tool or listing is introduced; without, where prose follows
+// an exhibit.
 func partLength(blocks []block) int {
 	if i := slices.IndexFunc(blocks[1:], func(b block) bool { return b.level == 2 }); i >= 0 {
 		blocks = blocks[:i+1]
 	}
-	isLive := func(b block) bool { return b.kind == player || b.kind == tool }
-	first := slices.IndexFunc(blocks, isLive)
+	needsColumn := func(b block) bool { return b.kind != prose && b.kind != figure }
+	first := slices.IndexFunc(blocks, needsColumn)
 	if first >= 0 && blocks[first].kind == player {
 		after := blocks[first+1:]
-		if next := slices.IndexFunc(after, isLive); next >= 0 {
+		if next := slices.IndexFunc(after, needsColumn); next >= 0 {
 			return first + 1 + introduction(after[:next])
 		}
 		return len(blocks)

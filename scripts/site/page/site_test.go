@@ -48,10 +48,7 @@ const sampleFile = "engine/sample/sample.go"
 
 const sampleCode = `package sample
 
-// Cut is commented on.
-
-//lesson:begin sample
-
+// cut is commented on.
 func cut(size int64) (int64, error) {
 	if size < 61 { // a header's
 		return 0, errors.New("<short>")
@@ -59,9 +56,7 @@ func cut(size int64) (int64, error) {
 	return size, nil
 }
 
-//lesson:end sample
-
-var text = "//lesson:begin in-a-string"
+func bare() {}
 `
 
 // copySite gives a small site of the same templates and short texts as the real one, with pages
@@ -118,11 +113,7 @@ func edit(t *testing.T, site fstest.MapFS, name, old, new string) {
 
 // noCode is a repository without lesson code.
 func noCode() fstest.MapFS {
-	return fstest.MapFS{
-		"engine/doc.go":           {Data: []byte("package engine\n")},
-		"wasm/doc.go":             {Data: []byte("package wasm\n")},
-		"scripts/testdata/bad.go": {Data: []byte("//lesson:begin not-looked-at\n")},
-	}
+	return fstest.MapFS{"engine/doc.go": {Data: []byte("package engine\n")}}
 }
 
 // sampleRepo is the repository of the test site's lesson code.

@@ -27,7 +27,6 @@ type Sources struct {
 	levels    map[string][]*level.Level         // by language, in the order of the workshop
 	marks     map[string]Mark                   // of the scenarios that Kafka has confirmed
 	demosIn   map[string]map[string]*goldenDemo // by language and demo name
-	excerpts  map[string]excerpt.Excerpt
 	programs  map[string]program.Program
 	languages []program.Language // of the programs
 	manual    *manual.Manual     // nil if the repository has none
@@ -53,7 +52,6 @@ func Load(repo fs.FS) (*Sources, error) {
 	}, func() {
 		s.guides = guide.Load(repo, s.presets, s.scenarios, c.errs)
 		c.playIncidents()
-		s.excerpts = excerpt.Find(repo, c.errs)
 		s.programs, s.languages = program.Load(repo, c.errs)
 	})
 	if err != nil {
@@ -85,5 +83,6 @@ func (s *Sources) CheckSliders() error {
 
 func (s *Sources) newCourse(assets Assets) *course {
 	return &course{Sources: s, assets: assets, errs: &source.Errors{}, used: map[source.Pos]bool{},
-		runs: map[string][]byte{}}
+		runs: map[string][]byte{}, declarations: excerpt.NewIndex(s.repo),
+		sourceFiles: map[string]bool{}}
 }

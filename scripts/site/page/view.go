@@ -39,6 +39,7 @@ func (c *course) renderFiles() map[string][]byte {
 	files := map[string][]byte{favicon: icon}
 	maps.Copy(files, c.runs)
 	maps.Copy(files, c.renderManual())
+	maps.Copy(files, c.renderSources())
 	var homes []*pageView
 	for i, e := range c.editions {
 		for _, name := range c.pageNames() {

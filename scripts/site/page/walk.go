@@ -146,17 +146,9 @@ func (d *document) codeSpan(n *ast.CodeSpan, run *demo.Run) {
 	markdown.SetHTML(n, d.execute("code", text))
 }
 
-// fenceInfo returns the text after a code block's opening fence, and the excerpt that it names.
-func (d *document) fenceInfo(n *ast.CodeBlock) (info, excerpt string) {
-	info = strings.TrimSpace(n.Info.Str(d.src))
-	if name, ok := strings.CutPrefix(info, "go lesson="); ok {
-		return info, name
-	}
-	return info, ""
-}
-
 func (d *document) codeBlock(n *ast.CodeBlock) {
-	switch info, excerpt := d.fenceInfo(n); {
+	info := strings.TrimSpace(n.Info.Str(d.src))
+	switch {
 	case n.CodeBlockKind == ast.CodeBlockKindIndented:
 		d.errorf(n, "indented code is not allowed: put it between ``` lines")
 	case info == "text" || info == "console":
@@ -166,12 +158,8 @@ func (d *document) codeBlock(n *ast.CodeBlock) {
 			d.errorf(n, "%v", err)
 		}
 		markdown.SetHTML(n, d.execute("code-block", escape(text)))
-	case excerpt == "":
-		d.errorf(n, "want ```go lesson=NAME, ```text or ```console, found ```%s", info)
-	case n.Parent() != d.root:
-		d.errorf(n, "an excerpt cannot be inside a list, quote or directive")
-	case len(n.Value.Segments()) > 0:
-		d.errorf(n, "an excerpt comes from its Go file: leave the block empty")
+	default:
+		d.errorf(n, "want ```text, ```console, or :::excerpt for the engine's code; found ```%s", info)
 	}
 }
 
@@ -185,6 +173,10 @@ func (d *document) link(n *ast.Link) {
 		d.manualLink(n, place)
 		return
 	}
+	if place, ok := strings.CutPrefix(to, "source:"); ok {
+		d.sourceLink(n, place)
+		return
+	}
 	if id, ok := strings.CutPrefix(to, "term:"); ok {
 		if d.terms[id] == nil {
 			d.errorf(n, "unknown term %q: it is not in %s", id, glossaryFile)
@@ -193,7 +185,8 @@ func (d *document) link(n *ast.Link) {
 		to = glossaryPage + "#term-" + id
 	}
 	if to == "" || strings.HasSuffix(to, "#") || strings.ContainsAny(to, ":/.?") {
-		d.errorf(n, "want a link to #id, page, page#id, term:name or manual:page, found %q", to)
+		d.errorf(n, "want a link to #id, page, page#id, term:name, manual:page or source:name, "+
+			"found %q", to)
 		return
 	}
 	n.Destination = markdown.Literal(d.href(mention{d.pos(n), to}))

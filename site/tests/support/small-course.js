@@ -1,6 +1,6 @@
 // A repository whose course has three pages, for a test that needs a build of its own.
 
-import { cpSync, mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -23,16 +23,6 @@ const pageOf = (body) => `---\ntitle: Tea\ndescription: Tea\n---\n\n# Tea {#top}
 const allBut = (folder, ...left) => readdirSync(join(repository, folder))
   .filter((name) => !left.includes(name)).map((name) => `${folder}/${name}`);
 
-/** Markdown that shows the engine's excerpts, because the build refuses one that no page shows. */
-function allExcerpts() {
-  const engine = join(repository, "engine");
-  const code = readdirSync(engine, { recursive: true })
-    .filter((path) => path.endsWith(".go") && !path.endsWith("_test.go"))
-    .map((path) => readFileSync(join(engine, path), "utf8")).join("\n");
-  return [...code.matchAll(/^\s*\/\/lesson:begin (\S+)$/gm)]
-    .map(([, name]) => `~~~go lesson=${name}\n~~~`).join("\n\n");
-}
-
 /**
  * Makes the repository in a new folder. Its Go code is the real one, which is compiled already.
  * @param {string} root
@@ -48,7 +38,7 @@ export function makeSmallCourse(root) {
     ...SHARED_CONTENT.map((name) => `site/content/${name}`)];
   for (const path of copied) cpSync(join(repository, path), inRoot(path), { recursive: true });
 
-  const pages = { index: allExcerpts(), demos: DEMOS, check: ":::audit" };
+  const pages = { index: "A small course.", demos: DEMOS, check: ":::audit" };
   writeFileSync(inRoot("site/content/pages.json"), JSON.stringify(Object.keys(pages)));
   for (const [name, body] of Object.entries(pages)) {
     writeFileSync(inRoot(`site/content/th/${name}.md`), pageOf(body));

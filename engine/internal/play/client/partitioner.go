@@ -4,17 +4,15 @@ import (
 	"encoding/binary"
 )
 
-// PartitionForKey returns the partition that Kafka's Java producer chooses for a record with this
-// key, in a topic of the given number of partitions, which must be positive. An empty key is a key
-// like any other; a record without a key is not placed by hash.
+// PartitionForKey returns the partition that Kafka's Java producer chooses for
+// a record with this key. The number of partitions must be positive. An empty
+// key is a key like any other; a record without a key is not placed by hash.
 //
-// Source: BuiltInPartitioner.partitionForKey. It clears the hash's sign bit, which differs from
-// taking the absolute value.
+// Source: BuiltInPartitioner.partitionForKey. It clears the hash's sign bit,
+// which differs from taking the absolute value.
 func PartitionForKey(key []byte, partitions int) (partition, hash int) {
-	//lesson:begin partition-for-key
 	hash = int(murmur2(key) & 0x7fffffff) // never negative
 	partition = hash % partitions
-	//lesson:end partition-for-key
 	return partition, hash
 }
 

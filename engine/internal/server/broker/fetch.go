@@ -65,12 +65,7 @@ func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 		e, from := &f.Entries[i], len(buf)
 		p, log := b.begin(f, e)
 		if e.Err == nil && !p.unpublished(log, e.Offset) {
-			//lesson:begin fetch-limit
-			used := from - start // by the earlier partitions
-			limit := min(e.MaxBytes, f.MaxBytes-used)
-			minOne := used == 0 // return one batch, whatever its size
-			buf, e.Err = log.Fetch(buf, e.Offset, limit, minOne)
-			//lesson:end fetch-limit
+			buf, e.Err = f.readEntry(buf, e, log, from-start)
 		}
 		if f.ReadCommitted && len(buf) > from {
 			e.Aborted, e.Err = p.Log.Aborted(e.Offset, endOf(buf[from:]))
@@ -83,6 +78,18 @@ func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 		e.setOffsets(p)
 	}
 	return buf
+}
+
+// readEntry appends one partition's batches to buf, from the batch that holds
+// e.Offset on. It copies whole batches, and decodes no record. used is the
+// number of bytes that the fetch's earlier partitions have taken.
+func (f *Fetch) readEntry(buf []byte, e *FetchEntry, log partition.View,
+	used int) ([]byte, error) {
+	limit := min(e.MaxBytes, f.MaxBytes-used)
+	// The first batch of a response may exceed both limits. Otherwise a
+	// consumer could never get past a large batch.
+	atLeastOneBatch := used == 0
+	return log.Fetch(buf, e.Offset, limit, atLeastOneBatch)
 }
 
 // endOf returns the offset that follows some whole batches.
@@ -145,8 +152,9 @@ func unknownReplica(leaderEpoch int32) error {
 	return replica.ErrUnknownEpoch
 }
 
-// Await calls done when it is time to Read a fetch: before it returns, or from a later Poll. That
-// may be on a producer's goroutine, so done must not block. cancel ends the wait without it.
+// Await parks a fetch, and calls done when it is time to Read it: before Await
+// returns, or from a later Poll. That may be on a producer's goroutine, so done
+// must not block. cancel ends the wait without calling done.
 //
 // Source: DelayedFetch, 4.1.0.
 func (b *Broker) Await(f *Fetch, done func()) (cancel func()) {
@@ -159,7 +167,6 @@ func (b *Broker) Await(f *Fetch, done func()) (cancel func()) {
 		}
 	}
 	now := b.cfg.NowMs()
-	//lesson:begin fetch-wait
 	return b.waiting.Add(delay.Request{
 		Keys:       keys, // check again when one of these logs changes
 		DeadlineMs: now + f.MaxWaitMs,
@@ -170,7 +177,6 @@ func (b *Broker) Await(f *Fetch, done func()) (cancel func()) {
 		},
 		Done: done, // reads the log, and answers
 	}, now)
-	//lesson:end fetch-wait
 }
 
 func (e *FetchEntry) locate(bases []int64) {
@@ -181,11 +187,11 @@ func (e *FetchEntry) locate(bases []int64) {
 	}
 }
 
-// ready reports whether a fetch can be answered before its time is up: MinBytes are available, or a
-// partition has an error, or an offset is above the readable end or in an older segment than it.
-// An offset at the log end belongs to the segment that was active when the wait began.
+// ready reports whether a fetch can be answered before its time is up. That is
+// so if MinBytes are available, or a partition has an error, or an offset is
+// above the readable end or in an older segment than that end. An offset at the
+// log end belongs to the segment that was active when the wait began.
 func (f *Fetch) ready(partitions []*Partition) bool {
-	//lesson:begin fetch-ready
 	missing := int64(min(f.MinBytes, f.MaxBytes))
 	for i, p := range partitions {
 		e := &f.Entries[i]
@@ -202,7 +208,6 @@ func (f *Fetch) ready(partitions []*Partition) bool {
 		}
 	}
 	return missing <= 0 || len(f.Entries) == 0
-	//lesson:end fetch-ready
 }
 
 // rolledSince reports whether the readable end is in a later segment than the entry's offset.

@@ -181,7 +181,7 @@ func (c *TxnCoordinator) writeDurably(markers []txn.Marker) []request.Entry {
 			e.Err = p.flush(e.Last + 1)
 		}
 		if p != nil && e.Err == nil {
-			e.Err = p.commit(e.Last + 1)
+			e.Err = p.syncAndPublish(e.Last + 1)
 		}
 	}
 	return req.Entries

@@ -20,17 +20,21 @@ var ErrTimedOut = kerr.New(kerr.RequestTimedOut, "appended, but not replicated i
 // have. The batch stays in the log.
 var errNotEnough = kerr.New(kerr.NotEnoughReplicasAfterAppend, "appended, but not replicated")
 
-// Produce appends the request's batches and calls done once every entry has its outcome: before it
-// returns, or from a later Poll if the request has to wait for replicas. It skips an entry that has
-// an error already.
+// Produce handles a Produce request, which has one entry for each partition. An
+// entry holds a batch, and gets its offsets or an error. An entry that already
+// has an error is skipped. Produce calls done when the response can be sent:
+// before it returns, or from a later Poll if it has to wait for replicas.
 //
-// Durability: by default, an entry without an error survives a crash. See flush.go for the others.
+// Durability: by default, an entry without an error survives a crash.
 // Source: ReplicaManager.appendRecords, 4.1.0.
 func (b *Broker) Produce(req *request.Produce, done func()) {
-	b.acknowledge(req, b.appendAll(req), done)
+	// All writes come before the first fsync, so that a journalling file
+	// system can save all the partitions at once.
+	written := b.appendAll(req)
+	b.acknowledge(req, written, done)
 }
 
-// appendAll writes the batches, and returns each entry's partition unless it was refused.
+// appendAll writes the batches. It returns the partition of each entry, or nil for a refused entry.
 func (b *Broker) appendAll(req *request.Produce) []*Partition {
 	if p, ok := b.transactionalProducer(req); ok {
 		defer b.lockProducer(p.ID).Unlock()
@@ -39,36 +43,39 @@ func (b *Broker) appendAll(req *request.Produce) []*Partition {
 	written := make([]*Partition, len(req.Entries))
 	for i := range req.Entries {
 		e := &req.Entries[i]
-		if e.LogStart = -1; e.Err == nil {
+		e.LogStart = -1
+		if e.Err == nil {
 			written[i], e.Err = b.append(e, req)
 		}
 	}
 	return written
 }
 
-// acknowledge settles the entries that were written. It sets each one's partition to nil then.
-func (b *Broker) acknowledge(req *request.Produce, pending []*Partition, done func()) {
-	//lesson:begin produce-answer
-	// A request has an entry for each partition, and append has written
-	// them all. Now sync and publish. In this order, a journalling file
-	// system can commit all the partitions at once.
+// acknowledge calls done, which sends the response, as soon as acks allows it.
+// With acks=0, done sends nothing. pending has the partition of each entry that
+// was written, and an element is set to nil when its entry stops waiting.
+func (b *Broker) acknowledge(req *request.Produce, pending []*Partition,
+	done func()) {
 	for i, p := range pending {
 		e := &req.Entries[i]
 		if p != nil {
-			if e.Err = p.commit(e.Last + 1); e.Err != nil {
+			// Every value of acks waits for the fsync, if the topic has one.
+			e.Err = p.syncAndPublish(e.Last + 1)
+			if e.Err != nil {
 				e.LogStart = -1
 			}
 		}
 		if e.Err != nil || req.Acks != partition.AcksAll {
-			pending[i] = nil // only acks=all waits for replicas
+			pending[i] = nil
 		}
 	}
+	// Only the entries of an acks=all request can still be pending. They also
+	// wait until every in-sync replica has their batch.
 	if checkReplicas(req, pending, false) {
-		done() // respond, unless acks=0
+		done()
 	} else {
 		b.awaitReplicas(req, pending, done)
 	}
-	//lesson:end produce-answer
 }
 
 // append writes one entry, and returns its partition unless it was refused.
@@ -78,7 +85,8 @@ func (b *Broker) append(e *request.Entry, req *request.Produce) (*Partition, err
 	if err != nil {
 		return nil, request.Refuse(b.sink(nil), err)
 	}
-	if err = p.replica.CheckProduce(req.Acks); e.Repeated {
+	err = p.replica.CheckProduce(req.Acks)
+	if e.Repeated {
 		err = request.ErrTwice
 	} else if meta.IsInternal(p.Topic.Name) {
 		err = errInternal(p.Topic.Name)
@@ -91,11 +99,12 @@ func (b *Broker) append(e *request.Entry, req *request.Produce) (*Partition, err
 	rules := b.produceRules(p.Settings())
 	rules.EpochPerTransaction = protocolOf(req) == txn.V2
 	r := p.Log.AppendWith(rules, e.Records, req.Acks)
-	if e.Verdict = r.Verdict; reportsLogStart(r.Err) {
+	e.Verdict = r.Verdict
+	if reportsLogStart(r.Err) {
 		e.LogStart = p.Log.Start()
 	}
 	if r.Err != nil {
-		p.withdrawLost() // by the sync of a roll
+		p.withdrawLost() // a roll syncs, and a failed sync cuts off the unsynced batches
 		return nil, r.Err
 	}
 	e.Base, e.Last = r.Base, r.Last
@@ -104,7 +113,7 @@ func (b *Broker) append(e *request.Entry, req *request.Produce) (*Partition, err
 	} else if rules.LogAppendTime {
 		e.AppendTimeMs = r.AppendTimeMs
 	}
-	p.changed() // it may have rolled
+	p.changed() // the append may have started a new segment
 	return p, nil
 }
 
@@ -121,9 +130,10 @@ func reportsLogStart(err error) bool {
 	return false
 }
 
-// commit flushes the offsets below end if the topic asks for it, and advances the high watermark.
-func (p *Partition) commit(end int64) error {
-	s := p.Settings() // once: the two steps must agree
+// syncAndPublish makes the offsets below end durable, unless the topic's settings defer the fsync:
+// see flush.go. It then raises the high watermark, so that consumers can read them.
+func (p *Partition) syncAndPublish(end int64) error {
+	s := p.Settings() // read once, so that both steps use the same settings
 	if err := p.flushByCount(s, end); err != nil {
 		return err
 	}
@@ -145,27 +155,43 @@ func (b *Broker) awaitReplicas(req *request.Produce, pending []*Partition, done 
 	b.waiting.Add(r, now)
 }
 
-// checkReplicas sets the outcomes that are known by now, and reports whether all are.
+// checkReplicas sets the outcome of each pending entry that need not wait any longer. It reports
+// whether the whole request can be answered.
 func checkReplicas(req *request.Produce, pending []*Partition, expired bool) bool {
 	for i, p := range pending {
 		if p == nil {
 			continue
 		}
+		var isDone bool
 		e := &req.Entries[i]
-		switch e.Err = p.replica.CheckProduce(partition.AcksLeader); {
-		case e.Err != nil: // another broker leads now
-		case p.Log.HighWatermark() > e.Last:
-			if !p.replica.Enough() || p.broker.cfg.Demo.TooFewReplicas {
-				e.Err = errNotEnough
-			}
-		case !p.broker.replicates(): // it was published, until another's sync failed and cut it off
-			e.Err = partition.ErrStopped
-		case expired:
-			e.Err = ErrTimedOut
-		default:
-			continue
+		isDone, e.Err = p.checkAcksAll(e.Last, expired)
+		if isDone {
+			pending[i] = nil
 		}
-		pending[i] = nil
 	}
 	return !slices.ContainsFunc(pending, func(p *Partition) bool { return p != nil })
+}
+
+// checkAcksAll reports whether a batch with acks=all can be answered yet, and
+// with which error. last is the batch's last offset, and expired says that the
+// request's time is up.
+func (p *Partition) checkAcksAll(last int64, expired bool) (bool, error) {
+	if err := p.replica.CheckProduce(partition.AcksLeader); err != nil {
+		return true, err // another broker has become the leader
+	}
+	// The high watermark passes a batch when every in-sync replica has it.
+	if p.Log.HighWatermark() > last {
+		if !p.replica.Enough() || p.broker.cfg.Demo.TooFewReplicas {
+			return true, errNotEnough // fewer than min.insync.replicas
+		}
+		return true, nil
+	}
+	if !p.broker.replicates() {
+		// There is no follower to wait for: a failed sync has lost the batch.
+		return true, partition.ErrStopped
+	}
+	if expired {
+		return true, ErrTimedOut
+	}
+	return false, nil // keep waiting
 }

@@ -39,7 +39,7 @@ func newTxnWriter(t testing.TB, fsys vfs.FS, s meta.Settings) txnWriter {
 
 func (w txnWriter) publish(r partition.Result) {
 	if r.Err == nil {
-		r.Err = w.p.commit(r.Last + 1)
+		r.Err = w.p.syncAndPublish(r.Last + 1)
 	}
 	if r.Err != nil {
 		w.t.Fatal(r.Err)

@@ -104,7 +104,7 @@ func (l stateLog) unsettled() (ends logEnds) {
 // settle syncs and publishes them, as Produce does.
 func (ends logEnds) settle() (err error) {
 	for p, end := range ends {
-		err = errors.Join(err, p.commit(end))
+		err = errors.Join(err, p.syncAndPublish(end))
 	}
 	return err
 }

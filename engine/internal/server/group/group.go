@@ -104,9 +104,9 @@ func (g *group) identify(id Identity) (*member, error) {
 	return m, nil
 }
 
-// current does the same for a request that must be of the group's generation.
+// current returns the member that has sent a request, such as a commit, that is
+// valid only in the group's current generation.
 func (g *group) current(id Identity, generation int32) (*member, error) {
-	//lesson:begin current-member
 	m, err := g.identify(id)
 	if err != nil {
 		return nil, err // UNKNOWN_MEMBER_ID: the group has dropped it
@@ -114,7 +114,6 @@ func (g *group) current(id Identity, generation int32) (*member, error) {
 	if generation != g.generation {
 		return nil, ErrGeneration // it has missed a rebalance
 	}
-	//lesson:end current-member
 	return m, nil
 }
 

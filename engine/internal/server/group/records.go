@@ -47,8 +47,9 @@ func (c *Coordinator) write(stored kafkafmt.GroupMetadata) {
 	c.out.Records = append(c.out.Records, Record{stored.Group, key, value})
 }
 
+// storeOffset turns a commit into a record for __consumer_offsets, and makes it
+// the latest offset of its partition.
 func (c *Coordinator) storeOffset(g *group, o Offset) {
-	//lesson:begin commit-record
 	key, value := kafkafmt.OffsetCommit{
 		// The key:
 		Group: g.id, Topic: o.Topic, Partition: int64(o.Index),
@@ -57,8 +58,7 @@ func (c *Coordinator) storeOffset(g *group, o Offset) {
 		Metadata: o.Metadata, Timestamp: o.TimeMs,
 	}.Encode()
 	c.out.Records = append(c.out.Records, Record{g.id, key, value})
-	//lesson:end commit-record
-	overtake(g.uncommitted[o.Partition])
+	overtake(g.uncommitted[o.Partition]) // older offsets of open transactions
 	c.setOffset(g, o)
 }
 
@@ -70,13 +70,12 @@ func (c *Coordinator) deleteOffset(g *group, p Partition) {
 	}
 }
 
+// setOffset puts an offset in the group's table in memory. It is called for
+// each new commit, and after a restart for each record of the log.
 func (c *Coordinator) setOffset(g *group, o Offset) {
 	c.addOffsetBytes(g, g.growth(o))
 	g.lastCommitMs = max(g.lastCommitMs, o.TimeMs)
-	//lesson:begin latest-commit
-	// For each new commit, and at a start for each record of the log:
 	g.offsets[o.Partition] = o // a later record replaces it
-	//lesson:end latest-commit
 }
 
 // unsetOffset removes a partition's offsets, the pending ones too, and reports whether it had any.

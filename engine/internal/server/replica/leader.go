@@ -89,25 +89,26 @@ func (r *Replica) Serve(f Fetch) Response {
 	return res
 }
 
-// Read answers a fetch and acknowledges nothing, as after a wait: its follower may be dead by now.
+// Read answers a follower's fetch with records, or with the offset at which the
+// follower must truncate. Unlike Serve, it acknowledges nothing: after a wait,
+// the follower may be dead.
 func (r *Replica) Read(f Fetch) Response {
-	res := Response{Err: r.CheckFetch(f.LeaderEpoch), Start: r.log.Start(), End: r.log.LogEnd(),
-		HighWatermark: r.log.HighWatermark()}
-	//lesson:begin compare-epochs
+	res := Response{Err: r.CheckFetch(f.LeaderEpoch), Start: r.log.Start(),
+		End: r.log.LogEnd(), HighWatermark: r.log.HighWatermark()}
 	if res.Err == nil && f.LastEpoch != NoEpoch {
+		// Where does the epoch of the follower's last batch end in this log?
 		res.Epoch, res.EpochEnd = r.epochs.End(f.LastEpoch, res.End)
 		if res.Epoch == NoEpoch || f.Offset < res.Start {
 			res.Err = segment.ErrOffsetOutOfRange
 			return res
 		}
-		res.Diverges = res.Epoch < f.LastEpoch ||
-			res.EpochEnd < f.Offset
+		res.Diverges = res.Epoch < f.LastEpoch || res.EpochEnd < f.Offset
 	}
 	if res.Err != nil || res.Diverges {
 		return res
 	}
-	//lesson:end compare-epochs
-	res.Records, res.Err = r.log.FetchUncommitted(nil, f.Offset, r.cfg.FetchMaxBytes)
+	maxBytes := r.cfg.FetchMaxBytes
+	res.Records, res.Err = r.log.FetchUncommitted(nil, f.Offset, maxBytes)
 	return res
 }
 
@@ -187,12 +188,12 @@ func (r *Replica) Enough() bool {
 	return r.leader != nil && r.leader.isr.Len() >= min(r.cfg.MinISR, r.cfg.Count)
 }
 
-// End returns the lowest log end offset in the ISR. It also waits for the replicas that are joining
-// the ISR or are about to, since they could not reach a high watermark that kept moving.
+// End returns the lowest log end offset in the ISR. It also counts the replicas
+// that are joining the ISR or are about to, since they could not reach a high
+// watermark that kept moving.
 //
 // Source: Partition.maybeIncrementLeaderHW, 4.1.0.
 func (r *Replica) End() int64 {
-	//lesson:begin lowest-log-end
 	if !r.Enough() {
 		return 0 // the high watermark stays where it is
 	}
@@ -205,5 +206,4 @@ func (r *Replica) End() int64 {
 		}
 	}
 	return end
-	//lesson:end lowest-log-end
 }

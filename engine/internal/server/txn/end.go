@@ -31,9 +31,9 @@ func (c *Coordinator) End(req End, nowMs int64) (Producer, error) {
 	return t.Producer, nil
 }
 
-// findToEnd returns the transaction if the producer may end it, and whether the request can be a
-// repeat of the one that has ended it.
-func (c *Coordinator) findToEnd(req End) (_ *transaction, isRetry bool, _ error) {
+// findToEnd returns the transaction if the producer may end it. It also reports
+// whether the request can be a retry of the one that has ended it.
+func (c *Coordinator) findToEnd(req End) (*transaction, bool, error) {
 	p := req.Producer
 	if t := c.byID[req.ID]; t != nil && req.Version == V2 && t.replaced(p) {
 		if t.State != CompleteCommit && t.State != CompleteAbort {
@@ -45,7 +45,6 @@ func (c *Coordinator) findToEnd(req End) (_ *transaction, isRetry bool, _ error)
 	if err != nil {
 		return nil, false, err
 	}
-	//lesson:begin late-commit
 	ended := t.State != Ongoing && t.State != Empty
 	switch behind := int(t.Producer.Epoch) - int(p.Epoch); {
 	case req.Version == V1 && behind == 0:
@@ -58,7 +57,6 @@ func (c *Coordinator) findToEnd(req End) (_ *transaction, isRetry bool, _ error)
 		return t, true, nil // a retry: the next one has not begun
 	}
 	return nil, false, ErrFenced
-	//lesson:end late-commit
 }
 
 func refusedEnd(s State, commit bool) string {

@@ -9,16 +9,15 @@ import (
 // lastUsableEpoch is the highest that a producer gets. The one above it is kept for a marker.
 const lastUsableEpoch = math.MaxInt16 - 1
 
-// Init handles an InitProducerId request. A producer that is running sends its current id and
-// epoch, and a new one NoProducer. An open transaction is aborted first, and the request gets
-// ErrConcurrent until its markers are written.
+// Init handles an InitProducerId request. A running producer sends its current
+// id and epoch, and a new one sends NoProducer. An open transaction is aborted
+// first, and the request gets ErrConcurrent until its markers are written.
 func (c *Coordinator) Init(id string, timeoutMs int32, current Producer,
 	nowMs int64) (Producer, error) {
 	t, err := c.findToInit(id, timeoutMs, current)
 	if err != nil {
 		return NoProducer, err
 	}
-	//lesson:begin fence-zombie
 	if t.State == Ongoing { // its producer may still be running
 		if err := c.abort(t, Fenced, nowMs); err != nil {
 			return NoProducer, err
@@ -28,12 +27,12 @@ func (c *Coordinator) Init(id string, timeoutMs int32, current Producer,
 		return NoProducer, ErrConcurrent // ask again after the markers
 	}
 	next, err := c.nextProducer(t, current) // a higher epoch
-	//lesson:end fence-zombie
 	if err != nil {
 		return NoProducer, err
 	}
 	before := t.Producer
-	if t.lastEpoch = current.Epoch; before == NoProducer {
+	t.lastEpoch = current.Epoch
+	if before == NoProducer {
 		t.lastEpoch = -1
 	}
 	t.Producer, t.State, t.TimeoutMs, t.StartMs = next, Empty, timeoutMs, -1

@@ -112,9 +112,7 @@ func (p *Pass) inDoubt(b batch.Batch) bool { return p.Transactions == nil && b.I
 // Reach notes that Index has seen every batch below offset, such as the end of a segment.
 func (p *Pass) Reach(offset int64) { p.reached = max(p.reached, offset) }
 
-//lesson:begin keep-or-drop
-
-// fate is the keep-or-drop rule.
+// fate decides whether compaction keeps a record or drops it, and says why.
 //
 // Source: Cleaner.shouldRetainRecord, 4.1.0.
 func (p *Pass) fate(b batch.Batch, r *batch.Record) Fate {
@@ -133,8 +131,6 @@ func (p *Pass) fate(b batch.Batch, r *batch.Record) Fate {
 	}
 	return KeptTombstone
 }
-
-//lesson:end keep-or-drop
 
 // Filter returns what the cleaned log stores for b: b itself, a rewritten batch that is valid until
 // the next call, or nil. A tombstone gets its delete horizon when it is first copied, even if it
