@@ -33,7 +33,8 @@ type Result struct {
 func refused(err error) Result { return Result{Base: -1, Last: -1, Err: err} }
 
 // Produce stores one batch: it appends the batch unless it is a duplicate, syncs it, and lets
-// readers see it. It is the call for a log without replicas, so every valid acks has that effect.
+// readers see it. It is meant for a log without replicas, so it does the same for every value of
+// acks.
 //
 // Errors: those of Append and Flush.
 // Durability: the batch survives a crash if Err is nil.
@@ -90,7 +91,8 @@ type ProduceRules struct {
 
 	// The rest applies to transactional batches, with Config.Transactions.
 
-	// EpochPerTransaction is transaction.version 2: even an unknown producer starts at sequence 0.
+	// EpochPerTransaction follows version 2 of Kafka's transactions, in which even an unknown
+	// producer must start at sequence 0.
 	EpochPerTransaction bool
 
 	// FromCoordinator checks only the batch's epoch. The group coordinator writes for a producer
@@ -102,7 +104,8 @@ type ProduceRules struct {
 // clients never set that field, and each of their batches would otherwise cost an allocation.
 var correctedBatches = sync.Pool{New: func() any { return new(batch.Batch) }}
 
-// AppendWith is Append with further rules.
+// AppendWith is Append with further rules. It checks the batch's length, CRC and records before it
+// takes the partition's lock, and passes a valid batch to append.
 func (p *Partition) AppendWith(rules ProduceRules, records []byte, acks int16) Result {
 	b, err := batch.ParseProduced(records)
 	if err != nil {
@@ -199,13 +202,13 @@ func (p *Partition) append(sent batch.Batch, rules *ProduceRules) Result {
 // bytes are then only in the page cache. The caller holds the partition's lock.
 func (p *Partition) store(sent batch.Batch,
 	rules *ProduceRules) (batch.Batch, error) {
-	if err := p.admit(sent); err != nil {
+	if err := p.admit(sent); err != nil { // such as the rules of transactions
 		return nil, err
 	}
 	if rules.LogAppendTime { // under the lock, so times rise with the offsets
 		sent.SetLogAppendTime(p.cfg.NowMs())
 	}
-	// A log with a torn tail refuses here, before the batch gets any offsets.
+	// A log that needs recovery refuses here, before the batch gets offsets.
 	if err := p.log.Writable(); err != nil {
 		return nil, err
 	}
@@ -241,8 +244,8 @@ func (p *Partition) write(b batch.Batch) error {
 	return p.writeBatch(b)
 }
 
-// writeBatch appends b, and takes a snapshot if b is the first batch of its segment. The producer
-// state does not include b yet, and the older segments are durable.
+// writeBatch appends b. If b is the first batch of a new segment, it also saves a snapshot of the
+// producers' windows. They do not include b yet, and the older segments are durable.
 func (p *Partition) writeBatch(b batch.Batch) error {
 	err := p.log.Append(b, p.cfg.NowMs())
 	if err == nil && p.takesSnapshots() && p.log.ActiveBase() == b.BaseOffset() {

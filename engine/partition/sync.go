@@ -13,9 +13,9 @@ import (
 // syncer makes appended batches durable with as few fsyncs as possible. Producers that wait at the
 // same time share one fsync, which is known as group commit.
 //
-// The first producer to wait becomes the leader, and runs the fsync on its own goroutine. A
-// producer that appends after that fsync has begun waits for the next one, and one such producer
-// leads it.
+// The first producer to wait runs the fsync on its own goroutine, for the whole group. Group
+// commit calls it the leader, which has nothing to do with a partition's leader. A producer that
+// appends after the fsync has begun waits for the next one, and one such producer leads that.
 type syncer struct {
 	log       *segment.Log
 	appending sync.Locker // the partition's lock
@@ -24,15 +24,15 @@ type syncer struct {
 
 	durable atomic.Int64 // all lower offsets are durable; written under mu
 
-	// waiters is not global, since a channel belongs to the testing/synctest bubble that made it.
-	// It is a pointer, since the runtime holds a used pool for two collections, and would otherwise
-	// hold a discarded partition too, with all that it refers to.
+	// waiters recycles waiter values. Each partition has its own pool, because testing/synctest does
+	// not let tests share a channel. It is a pointer, because Go keeps a pool alive for a while after
+	// its last use, and an embedded pool would keep a closed partition's memory alive too.
 	waiters *sync.Pool
 
 	mu              sync.Mutex
 	running         bool // there is a leader
 	waiting         []*waiter
-	served          []*waiter // by the last fsync; reused to avoid an allocation
+	served          []*waiter // the waiters of the last fsync; reused to avoid an allocation
 	expectedWaiters int       // the producers that were recently active, and may soon wait again
 	err             error     // the fsync or the write that failed; it is never cleared
 }
@@ -43,7 +43,7 @@ type waiter struct {
 	end   int64 // it waits until all lower offsets are durable
 	err   error
 	leads bool      // it is the leader, so nobody has to wake it
-	woken chan bool // receives true if it must lead the next fsync, and false if err is set
+	woken chan bool // receives true if it must lead the next fsync, and false if its wait is over
 }
 
 // idleYields is the number of yields in a row without a new waiter after which the leader syncs.
@@ -114,14 +114,14 @@ func (s *syncer) syncForAll(end int64) {
 	s.mu.Lock()
 
 	if err == nil && target.End < end {
-		err = errBeyond
+		err = errBeyond // the caller waits for offsets that are not in the log
 	}
 	if err != nil {
 		s.syncFailed(target, err) // it is never retried
 		return
 	}
-	// A disk reports lost bytes only once. So if another write or sync has
-	// failed in the meantime, the success of this fsync proves nothing.
+	// The operating system reports a write error only once. So if another write
+	// or sync has failed in the meantime, this fsync's success proves nothing.
 	if s.err == nil {
 		s.wakeSynced(target)
 	}

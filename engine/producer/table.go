@@ -11,7 +11,8 @@ type Kind uint8
 
 // The verdicts. The partition writes a batch only if its verdict is Append.
 const (
-	// Append means that the batch has the producer's next sequence.
+	// Append means that the batch is new: it has the producer's next sequence,
+	// or its producer is unknown and may start anywhere.
 	Append Kind = iota
 
 	// Duplicate means that the batch is in the window, so it was written
@@ -128,9 +129,9 @@ func (t *Table) Update(id int64, epoch int16, a Appended) (out Appended, evicted
 	return w.push(a)
 }
 
-// restarted reports whether a stored batch was accepted only because its producer had expired. The
-// log does not record an expiry. If a rebuilt window kept the batches from before it, Judge would
-// take new batches for duplicates.
+// restarted reports whether a stored batch was accepted only because the broker had forgotten its
+// idle producer: see ExpireIf. The log does not record that. If a rebuilt window kept the earlier
+// batches, Judge would take new batches for duplicates.
 func (t *Table) restarted(w *Window, epoch int16, a Appended) bool {
 	return t.AnyFirstSequence && a.FirstSeq() != w.Expected() || t.Fencing && epoch < w.epoch
 }
@@ -154,12 +155,12 @@ func (t *Table) ExpireIf(idle func(id, newestMs int64) bool) (expired []int64) {
 	return expired
 }
 
-// Observe rebuilds a window after a restart. Opening a log calls it for each
-// stored batch, oldest first, and it adds the batch to its producer's window as
-// the original write did. All that it needs is in the batch's header.
+// Observe rebuilds a window after a restart. It is given the stored batches,
+// oldest first, and adds each to its producer's window as the original write
+// did. All that it needs is in the batch's header.
 func (t *Table) Observe(b batch.Batch) {
 	if b.IsControl() || !b.HasProducerID() || !b.HasSequence() {
-		return // a transaction's marker, or a producer without idempotence
+		return // the batch is not from an idempotent producer
 	}
 	t.Update(b.ProducerID(), b.ProducerEpoch(), AppendedOf(b))
 }

@@ -31,9 +31,9 @@ type Gap struct {
 //
 // If intact batches follow the damage, it cuts only with Config.CutIntactBatches: see CheckCut.
 //
-// Durability: the cut is durable when it returns (T1 to T3 in doc.go).
-// Errors: ErrIntactBatches, ErrBroken, ErrClosed or ErrOldFormat, and nothing has changed. ErrWrite
-// if the cut failed: the log then refuses writes until it is opened and recovered again.
+// Durability: the cut is durable when it returns (doc.go has the argument, in steps T1 to T3).
+// Errors: ErrIntactBatches, ErrBroken, ErrClosed and ErrOldFormat leave the log unchanged. ErrWrite
+// means that the cut failed. The log then refuses writes until it is opened and recovered again.
 // Source: LogSegment.recover, 4.1.0.
 //
 // Differs from Kafka: Kafka checks every segment from its recovery point on. It notices an offset
@@ -67,8 +67,8 @@ func (l *Log) recoverSegment(s *segment, fileSize int64) (Report, error) {
 	kept := mark{size: scan.End(), end: scan.NextOffset()}
 	r.Kept, r.Dropped = kept.size, fileSize-kept.size
 
-	// A torn write has nothing intact after it. If intact batches do follow
-	// the damage, they may be acknowledged, so by default nothing is cut.
+	// If intact batches follow the damage, they may have been acknowledged.
+	// By default, nothing is cut then.
 	if err := l.checkSafeToCut(r, s, scan); err != nil {
 		return r, err
 	}
@@ -110,8 +110,8 @@ func (l *Log) reportDamage(r *Report, s *segment, scan *Scanner) error {
 	return nil
 }
 
-// checkSafeToCut returns an error if the bytes after the valid batches hold messages of an old
-// format, or intact batches that the configuration does not allow to cut. It moves the scanner on.
+// checkSafeToCut reads on past the damage. It returns an error if it finds valid messages of an old
+// format, or intact batches while Config.CutIntactBatches is off.
 func (l *Log) checkSafeToCut(r Report, s *segment, scan *Scanner) error {
 	damagePos := r.damagePos(scan.Failed())
 	old, _, err := scan.OldBehind()
@@ -153,8 +153,10 @@ func (l *Log) resumeAt(kept mark, s *segment, idx *indexes) error {
 }
 
 // damagePos returns where the damage begins, given the header at which the scan stopped, or nil.
-// No CRC covers a base offset, and one that is too high puts the next batch out of order. So if
-// that next batch fits the last gap, the damaged batch is the one after the gap.
+//
+// That is usually the batch that failed. But no CRC covers a base offset. If damage has raised one,
+// that batch passes, and only leaves a gap before it. The batch after it then fails, because its
+// offsets lie inside the gap. In that case the damage is in the earlier batch.
 func (r Report) damagePos(stoppedAt batch.Batch) int64 {
 	if len(r.Gaps) > 0 && errors.Is(r.Reason, ErrOffsetOrder) && stoppedAt != nil {
 		if gap := r.Gaps[len(r.Gaps)-1]; stoppedAt.BaseOffset() > gap.First {

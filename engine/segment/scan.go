@@ -20,8 +20,8 @@ const scanBuffer = 128 << 10
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// Scanner reads the batches of one segment file from its start. It checks each batch's length,
-// magic, CRC, record count and offsets, and stops at the first batch that fails a check.
+// Scanner reads the batches of one segment file from its start, and stops at the first one that is
+// invalid: see check.
 type Scanner struct {
 	r        io.ReaderAt
 	size     int64 // of the file

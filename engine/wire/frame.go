@@ -53,8 +53,9 @@ func ReadFrame(r io.Reader) (payload []byte, err error) {
 	return readPayload(r, int(size))
 }
 
-// readPayload reads exactly size bytes. Its buffer starts at 64 KiB and doubles whenever it is
-// full, so a sender that announces a large frame and sends nothing uses little memory.
+// readPayload reads exactly size bytes. It allocates 64 KiB at first, or what is known to have
+// arrived, and doubles the buffer whenever it is full. So a sender that announces a large frame and
+// sends nothing uses little memory.
 //
 // Differs from Kafka: Kafka allocates the whole size at once.
 func readPayload(r io.Reader, size int) ([]byte, error) {

@@ -86,8 +86,8 @@ func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 func (f *Fetch) readEntry(buf []byte, e *FetchEntry, log partition.View,
 	used int) ([]byte, error) {
 	limit := min(e.MaxBytes, f.MaxBytes-used)
-	// The first batch of a response may exceed both limits. Otherwise a
-	// consumer could never get past a large batch.
+	// The first batch of a response may exceed the limit. Otherwise a consumer
+	// could never get past a large batch.
 	atLeastOneBatch := used == 0
 	return log.Fetch(buf, e.Offset, limit, atLeastOneBatch)
 }

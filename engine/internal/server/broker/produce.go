@@ -16,22 +16,22 @@ import (
 // in the log.
 var ErrTimedOut = kerr.New(kerr.RequestTimedOut, "appended, but not replicated in time")
 
-// errNotEnough is the outcome of an acks=all entry that was appended, but that too few replicas
-// have. The batch stays in the log.
+// errNotEnough is the outcome of an acks=all entry that was appended, while fewer replicas than
+// min.insync.replicas are in sync. The batch stays in the log.
 var errNotEnough = kerr.New(kerr.NotEnoughReplicasAfterAppend, "appended, but not replicated")
 
 // Produce handles a Produce request, which has one entry for each partition. An
 // entry holds a batch, and gets its offsets or an error. An entry that already
 // has an error is skipped. Produce calls done when the response can be sent:
-// before it returns, or from a later Poll if it has to wait for replicas.
+// before it returns, or later if it has to wait for replicas.
 //
 // Durability: by default, an entry without an error survives a crash.
 // Source: ReplicaManager.appendRecords, 4.1.0.
 func (b *Broker) Produce(req *request.Produce, done func()) {
-	// All writes come before the first fsync, so that a journalling file
-	// system can save all the partitions at once.
-	written := b.appendAll(req)
-	b.acknowledge(req, written, done)
+	// All writes come before the first fsync, because some file systems can
+	// then save all the partitions at once.
+	accepted := b.appendAll(req)
+	b.acknowledge(req, accepted, done)
 }
 
 // appendAll writes the batches. It returns the partition of each entry, or nil for a refused entry.
@@ -40,29 +40,30 @@ func (b *Broker) appendAll(req *request.Produce) []*Partition {
 		defer b.lockProducer(p.ID).Unlock()
 		b.checkTransaction(req, p)
 	}
-	written := make([]*Partition, len(req.Entries))
+	accepted := make([]*Partition, len(req.Entries))
 	for i := range req.Entries {
 		e := &req.Entries[i]
 		e.LogStart = -1
 		if e.Err == nil {
-			written[i], e.Err = b.append(e, req)
+			accepted[i], e.Err = b.append(e, req)
 		}
 	}
-	return written
+	return accepted
 }
 
 // acknowledge calls done, which sends the response, as soon as acks allows it.
-// With acks=0, done sends nothing. pending has the partition of each entry that
-// was written, and an element is set to nil when its entry stops waiting.
+// With acks=0, done sends nothing. pending has the partition of each new or
+// duplicate batch, and an element is set to nil when its batch stops waiting.
 func (b *Broker) acknowledge(req *request.Produce, pending []*Partition,
 	done func()) {
 	for i, p := range pending {
 		e := &req.Entries[i]
 		if p != nil {
-			// Every value of acks waits for the fsync, if the topic has one.
+			// Every value of acks waits for the fsync, unless the topic's
+			// settings defer it.
 			e.Err = p.syncAndPublish(e.Last + 1)
 			if e.Err != nil {
-				e.LogStart = -1
+				e.LogStart = -1 // the response has no offsets
 			}
 		}
 		if e.Err != nil || req.Acks != partition.AcksAll {
@@ -71,7 +72,8 @@ func (b *Broker) acknowledge(req *request.Produce, pending []*Partition,
 	}
 	// Only the entries of an acks=all request can still be pending. They also
 	// wait until every in-sync replica has their batch.
-	if checkReplicas(req, pending, false) {
+	const expired = false
+	if checkReplicas(req, pending, expired) {
 		done()
 	} else {
 		b.awaitReplicas(req, pending, done)
@@ -104,7 +106,7 @@ func (b *Broker) append(e *request.Entry, req *request.Produce) (*Partition, err
 		e.LogStart = p.Log.Start()
 	}
 	if r.Err != nil {
-		p.withdrawLost() // a roll syncs, and a failed sync cuts off the unsynced batches
+		p.withdrawLost() // starting a new segment syncs, and a failed sync loses unsynced batches
 		return nil, r.Err
 	}
 	e.Base, e.Last = r.Base, r.Last
@@ -176,18 +178,20 @@ func checkReplicas(req *request.Produce, pending []*Partition, expired bool) boo
 // with which error. last is the batch's last offset, and expired says that the
 // request's time is up.
 func (p *Partition) checkAcksAll(last int64, expired bool) (bool, error) {
+	// With AcksLeader, this checks only that the broker still is the leader.
 	if err := p.replica.CheckProduce(partition.AcksLeader); err != nil {
-		return true, err // another broker has become the leader
+		return true, err
 	}
 	// The high watermark passes a batch when every in-sync replica has it.
 	if p.Log.HighWatermark() > last {
 		if !p.replica.Enough() || p.broker.cfg.Demo.TooFewReplicas {
-			return true, errNotEnough // fewer than min.insync.replicas
+			return true, errNotEnough // too few replicas are in sync
 		}
 		return true, nil
 	}
 	if !p.broker.replicates() {
-		// There is no follower to wait for: a failed sync has lost the batch.
+		// With no other replicas, the high watermark had passed the batch. A
+		// failed fsync has since lost the batch, and lowered the watermark.
 		return true, partition.ErrStopped
 	}
 	if expired {
