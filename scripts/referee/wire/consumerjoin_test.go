@@ -190,6 +190,26 @@ func staticConsumers(c *client) {
 	reconcile(b, d)
 }
 
+// replacedDuringRebalance replaces a static member with a heartbeat that also computes the group's
+// target. The member's own target stays the same.
+func replacedDuringRebalance(c *client) {
+	other := c.addTopic("other", 2)
+	for _, successor := range []string{"a", "d"} {
+		g := c.newConsumerGroup("left-" + successor)
+		a, b := g.consumer("a").claiming("s"), g.consumer("b").reading(other)
+		gather(a, b)
+		a.stepOut("")
+		b.leave("")
+		g.consumer(successor).claiming("s").join("after another has left")
+
+		g = c.newConsumerGroup("subscribed-" + successor)
+		a = g.consumer("a").claiming("s")
+		a.join("")
+		a.stepOut("")
+		g.consumer(successor).claiming("s").reading(c.topic, "unknown").join("with one more topic")
+	}
+}
+
 var oddJoins = []struct {
 	name string
 	edit func(*heartbeatRequest)

@@ -66,6 +66,7 @@ var cases = []testCase{
 	{"group-consumer-patterns", sixPartitions, consumerPatterns},
 	{"group-consumer-epochs", sixPartitions, consumerEpochs},
 	{"group-consumer-static", sixPartitions, staticConsumers},
+	{"group-consumer-replaced", sixPartitions, replacedDuringRebalance},
 	{"group-consumer-refused", sixPartitions, refusedHeartbeats},
 	{"group-consumer-offsets", sixPartitions, consumerOffsets},
 	{"group-consumer-admin", sixPartitions, consumerAdmin},

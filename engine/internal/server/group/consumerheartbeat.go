@@ -37,7 +37,7 @@ func (c *Coordinator) ConsumerHeartbeat(h *ConsumerHeartbeat,
 	}
 	m, cause := c.updateConsumer(g, u)
 	c.updateGroupEpoch(g, Event{Cause: cause, Member: m.id})
-	c.updateTarget(g)
+	c.updateTarget(g, u)
 	before := m.Assigned
 	c.reconcile(g, m, h)
 	c.renewSession(m)

@@ -52,15 +52,20 @@ func (c *Coordinator) metadataHash(cg *consumerGroup) (sum int64) {
 	return sum
 }
 
-// updateTarget computes the target assignment of the group epoch, unless that has been done.
-func (c *Coordinator) updateTarget(g *group) {
+// updateTarget computes the target assignment of the group epoch, unless that has been done. It
+// stores the targets that change. As in Kafka, it also stores the target of a static member that
+// the update has just given a new id, although replaceConsumer has copied that target already.
+//
+// Source: TargetAssignmentBuilder.build, 4.1.0.
+func (c *Coordinator) updateTarget(g *group, u consumerUpdate) {
 	cg := g.consumers
 	if g.state != Assigning {
 		return
 	}
 	var members []*consumer
 	for _, s := range c.nextTargets(cg) {
-		if !s.member.hasTarget || !slices.Equal(s.partitions, s.member.target) {
+		hasNewID := u.replaces && s.member.id == u.id && u.old.id != u.id
+		if !s.member.hasTarget || hasNewID || !slices.Equal(s.partitions, s.member.target) {
 			c.storeTarget(g, s.member.id, s.partitions)
 		}
 		members = append(members, s.member)
