@@ -31,6 +31,7 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
+          include-hidden-files: true # the site offers embed/.gitattributes
 
   deploy:
     needs: build
