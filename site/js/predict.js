@@ -11,12 +11,20 @@ import { find, mountTask } from "./dom.js";
 /** @import { Page } from "./course.js" */
 
 /**
- * Normalises the many ways to write a number: Thai digits, dashes and digit separators.
+ * Writes a whole number in one way, whatever its digits, sign, separators and leading zeros. It
+ * stays text, so that a long one stays exact.
  * @param {string} text
  */
-const normalise = (text) => text.normalize("NFKC")
-  .replace(/[\u0e50-\u0e59]/g, (digit) => String(digit.charCodeAt(0) - 0x0e50))
-  .replace(/[\u2212\u2013]/g, "-").replace(/(\d)[,_\s](?=\d)/g, "$1").trim().toLowerCase();
+function normalise(text) {
+  const plain = text.normalize("NFKC")
+    .replace(/[\u0e50-\u0e59]/g, (digit) => String(digit.charCodeAt(0) - 0x0e50))
+    .replace(/[\u2010-\u2014\u2212]/g, "-")
+    .replace(/(\d)[,_\s]+(?=\d)/g, "$1").trim().toLowerCase();
+  const [, minus = "", digits] = /^(?:\+|(-))?\s*(\d+)$/.exec(plain) ?? [];
+  if (!digits) return plain;
+  const significant = digits.replace(/^0+/, "");
+  return significant ? minus + significant : "0";
+}
 
 /** @param {import("../ui/saved/records.js").Prediction} prediction */
 export const isRightGuess = ({ guess, value }) => normalise(guess) === normalise(value);
@@ -48,7 +56,7 @@ export function enablePrediction(element, { t, progress, name, session, download
 
   function run() {
     const given = guess.trim();
-    const isNumber = /^[-+]?\d+$/.test(normalise(given));
+    const isNumber = /^-?\d+$/.test(normalise(given));
     problem = t(!given ? "predict.empty" : data.answerKind === "int" && !isNumber
       ? "predict.number" : "");
     update();
