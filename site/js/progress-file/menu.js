@@ -6,7 +6,7 @@ import { h } from "../../ui/dom.js";
 import { download } from "../../ui/export.js";
 import { readCourseWork } from "../../ui/saved/course-work.js";
 import { formatFile } from "../../ui/saved/file.js";
-import { MAX_NAME_LENGTH, fileNameOf } from "../../ui/saved/learner.js";
+import { MAX_NAME_LENGTH, fileNameOf, plainName } from "../../ui/saved/learner.js";
 import { preference } from "../../ui/saved/preferences.js";
 import { find } from "../dom.js";
 import { ProgressFilePanel } from "./progress-file.js";
@@ -71,8 +71,11 @@ export class ProgressMenu {
   /** @param {HTMLElement} container */
   #addFilePanel(container) {
     const onClose = () => find(this.#footer, "#load-progress").focus();
-    this.#filePanel =
-      new ProgressFilePanel(container, this.#page, { onMerge: this.#hooks.onMerge, onClose });
+    const onMerge = (learner = "") => {
+      if (learner && !plainName(this.#learner.get() ?? "")) this.#learner.set(learner);
+      this.#hooks.onMerge();
+    };
+    this.#filePanel = new ProgressFilePanel(container, this.#page, { onMerge, onClose });
   }
 
   #save() {

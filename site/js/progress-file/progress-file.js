@@ -49,7 +49,7 @@ export class ProgressFilePanel {
   /**
    * @param {HTMLElement} container
    * @param {Pick<Page, "t" | "root" | "build">} page
-   * @param {{ onMerge(): void, onClose(): void }} hooks
+   * @param {{ onMerge(learner?: string): void, onClose(): void }} hooks
    */
   constructor(container, page, hooks) {
     this.#container = container;
@@ -97,7 +97,8 @@ export class ProgressFilePanel {
         answers.count > 0 && ` · ${t("progress.file.answers", answers)}`)),
       h("ul", null, items.map(({ summary, fold }) => this.#pageView(summary, fold))),
       unknownPages > 0 && h("p", null, t("progress.file.unknown", { count: unknownPages })),
-      h("p", null, t("progress.file.about-merge")),
+      h("p", null, t("progress.file.about-merge"),
+        file.learner && ` ${t("progress.file.about-name")}`),
       h("p", { class: "row" },
         button(t("progress.file.merge"), () => this.#merge(file), { class: "primary" }),
         this.#closeButton()),
@@ -119,11 +120,11 @@ export class ProgressFilePanel {
   }
 
   /** @param {ProgressFile} file */
-  #merge({ work }) {
+  #merge({ work, learner }) {
     const { t, root: { pathname: root }, build } = this.#page;
     const isStored = writeCourseWork(root, mergeWork(readCourseWork(root), work, build));
     if (!isStored) return this.#fail(t("progress.file.error.storage"));
-    this.#hooks.onMerge();
+    this.#hooks.onMerge(learner);
     this.#show(() => [
       h("p", { tabindex: -1 }, t("progress.file.merged")),
       h("p", { class: "row" },

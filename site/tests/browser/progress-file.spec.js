@@ -79,20 +79,25 @@ test("a file's text stays text, and a bad file changes nothing", async ({ page }
   expect(await storageOf(page)).toEqual({});
 });
 
-test("a name goes into the file, and stays with its owner", async ({ page }) => {
+test("a name is saved, and a merge takes it unless the reader has one", async ({ page }) => {
+  const learner = "<u>สมชาย</u> ใจดี";
   const nameField = page.getByLabel(t("progress.name"));
   await page.goto(`${site.url}en/teach.html`);
   await progressButton(page, "progress.save");
-  await nameField.fill("<u>สมชาย</u> ใจดี");
+  await nameField.fill(learner);
   await page.reload();
   const { name, data } = await save(page);
   expect(name).toBe("kaen-log-progress-u-สมชาย-u-ใจดี.json");
 
-  await nameField.fill("");
-  await loadProgress(page, name, data);
-  await expect(page.getByRole("heading", { name: "<u>สมชาย</u> ใจดี" })).toBeFocused();
-  await buttonOf(page, "progress.file.merge").click();
-  await buttonOf(page, "run.reload").click();
-  await expect(buttonOf(page, "progress.menu")).toHaveAttribute("aria-expanded", "false");
-  expect(JSON.parse((await save(page)).data)).not.toHaveProperty("learner");
+  for (const [typed, merged] of [["Ada", "Ada"], ["", learner], [" ", learner]]) {
+    await nameField.fill(typed);
+    await loadProgress(page, name, data);
+    await expect(page.getByRole("heading", { name: learner })).toBeFocused();
+    await expect(nameField).toHaveValue(typed);
+    await buttonOf(page, "progress.file.merge").click();
+    await expect(nameField).toHaveValue(merged);
+    await buttonOf(page, "run.reload").click();
+    await expect(buttonOf(page, "progress.menu")).toHaveAttribute("aria-expanded", "false");
+    expect(JSON.parse((await save(page)).data).learner).toBe(merged);
+  }
 });
