@@ -36,6 +36,22 @@ test("the check plays on a button, or by itself once solved, and changes nothing
     expect(await results.jsonValue()).toEqual([["solved", "send tea\nsend rice\n"]]);
   });
 
+test("on a phone the check's label stays clear of the note about saved work",
+  async ({ page, site }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(`${site.url}07-idem.html#playground-exercise-idempotence`);
+    const play = playgroundOf(page.locator("#playground-exercise-idempotence"), "th");
+    await play.press("send");
+    await expect(play.button("play.play-check")).toBeVisible();
+    await page.reload();
+    await play.button("play.play-check").click();
+    const label = play.element.getByText(play.t("play.check"));
+    const note = await play.element.getByText(play.t("play.resumed-reset")).elementHandle();
+    const gap = await label.evaluate((below, above) =>
+      below.getBoundingClientRect().top - above.getBoundingClientRect().bottom, note);
+    expect(gap).toBeGreaterThanOrEqual(0);
+  });
+
 test("feedback waits for the first move, also after Reset, but the result has it",
   async ({ page, site }) => {
     const play = await openLesson({ page, site }, `<klog-playground commands="send" loading="eager"
