@@ -23,9 +23,9 @@ export function enableConsole(element, { t }) {
   const limit = Number(element.dataset.most);
   const klogFetch = createFetch(workerEngine("http", TIMEOUT_MS), limit);
   Object.assign(globalThis, { klogFetch });
-  const [form, example, method, target, accept, upload] = [".http-form", ".http-example select",
-    ".http-method", ".http-target", ".http-accept", ".http-file"].map((selector) =>
-    find(element, selector));
+  const [form, example, method, target, accept, script, upload] = [".http-form",
+    ".http-example select", ".http-method", ".http-target", ".http-accept", ".http-script",
+    ".http-file"].map((selector) => find(element, selector));
   /** @type {{ headers: string, text: string, size: number } | null} */
   let shown = null;
 
@@ -33,12 +33,12 @@ export function enableConsole(element, { t }) {
   async function send(call) {
     shown = null;
     const file = find(upload, "input").files[0];
-    const isPost = method.value === "POST";
-    if (isPost && !file) {
+    if (!upload.hidden && !file) {
       find(upload, "input").focus();
       return t("http.noFile");
     }
-    const body = isPost ? await file.slice(0, limit).arrayBuffer() : null;
+    let body = script.hidden ? null : find(script, "textarea").value;
+    if (!upload.hidden) body = await file.slice(0, limit).arrayBuffer();
     let request;
     try {
       request = toRequest(target.value.trim(), { method: method.value, body,
@@ -67,7 +67,12 @@ export function enableConsole(element, { t }) {
         && h("p", null, t("http.cut", { shown: MAX_SHOWN, bytes: shown.size }))],
   ]);
 
-  method.onchange = () => void (upload.hidden = method.value !== "POST");
+  method.onchange = target.oninput = () => {
+    const isPost = method.value === "POST";
+    const isScenario = target.value.includes("v1/play");
+    script.hidden = !isPost || !isScenario;
+    upload.hidden = !isPost || isScenario;
+  };
   example.onchange = () => {
     const { dataset } = example.selectedOptions[0];
     [method.value, target.value, accept.value] = [dataset.method, dataset.target, dataset.accept];

@@ -38,6 +38,7 @@ async function open({ page, site }, lang = "en") {
     status: region.getByRole("status"),
     alert: region.getByRole("alert"),
     example: named("combobox", "http.example"),
+    script: named("textbox", "play.script"),
     file: region.getByLabel(message(lang, "http.file")),
     headers: named("group", "http.answer.headers"),
     body: named("group", "http.answer.body"),
@@ -111,12 +112,22 @@ test("each example is answered as the table says", async ({ page, site }) => {
   expect(rows.length).toBe(examples - 1);
 });
 
+test("the example's scenario can be edited and played", async ({ page, site }) => {
+  const widget = await open({ page, site });
+  await expect(widget.script).toBeHidden();
+  await widget.example.selectOption({ label: message("en", "http.example.play") });
+  await expect(widget.file).toBeHidden();
+  await widget.script.fill("send cake");
+  await widget.send.click();
+  await expect(widget.body).toHaveText(/^> send cake.*APPEND at offset 0/s);
+});
+
 test("a segment of the reader's is told, a file too large is refused @smoke",
   async ({ page, site }) => {
     const widget = await open({ page, site });
     const kafka = dumps.find(({ story }) => story === "Kafka's own");
     if (!kafka) throw new Error("no dump of Kafka's own");
-    await widget.example.selectOption({ index: 5 });
+    await widget.example.selectOption({ label: message("en", "http.example.inspect") });
     await widget.file.setInputFiles({ name: "00000000000000000000.log",
       mimeType: "application/octet-stream", buffer: Buffer.from(kafka.hex, "hex") });
     await widget.send.click();
