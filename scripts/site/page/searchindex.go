@@ -3,11 +3,13 @@ package page
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/yuin/goldmark/v2/ast"
 	east "github.com/yuin/goldmark/v2/extension/ast"
 
+	"kaenlog/engine/demo"
 	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/source"
@@ -35,6 +37,7 @@ type SearchEntry struct {
 	Context string   `json:"context,omitempty"` // the page or the subject that it belongs to
 	Text    string   `json:"text"`
 	Names   []string `json:"names,omitempty"`  // what Kafka calls it
+	Code    string   `json:"code,omitempty"`   // an error's number
 	Hints   []string `json:"hints,omitempty"`  // its translated title, and what it explains
 	Asks    []string `json:"asks,omitempty"`   // other ways to ask for it
 	Logged  []string `json:"logged,omitempty"` // pieces of the clients' messages that it explains
@@ -68,7 +71,7 @@ func (c *course) entriesWithAsks(e *edition) []SearchEntry {
 	other := c.editions[1-slices.Index(c.editions, e)]
 	entries := e.searchEntries(other)
 	for entry, asks := range c.phrasesByEntry("asks.json", entries) {
-		entry.Asks = asks
+		entry.Asks = append(entry.Asks, asks...)
 	}
 	return entries
 }
@@ -172,12 +175,29 @@ func (d *document) sectionEntries() (all []SearchEntry) {
 		} else if d.Name == questionsPage {
 			s.Kind, s.Context = "question", ""
 		}
+		s.Asks = d.impliedAsks(h)
 		all = append(all, s)
 	}
 	for i := range all {
 		all[i].Text = strings.Join(strings.Fields(all[i].Text), " ")
 	}
 	return slices.DeleteFunc(all, func(s SearchEntry) bool { return s.Text == "" })
+}
+
+// impliedAsks returns what readers call a place although its heading does not: a lesson by the
+// number in its URL, as the demos' output does, and a demo by its name.
+func (d *document) impliedAsks(h *ast.Heading) []string {
+	prefix, _, _ := strings.Cut(d.Name, "-")
+	number, err := strconv.Atoi(prefix)
+	if h.Level == 1 && err == nil {
+		return []string{"chapter " + strconv.Itoa(number)}
+	}
+	name := markdown.HeadingID(h, d.src)
+	_, isDemo := demo.SpecOf(name)
+	if d.Name == demosPage && isDemo {
+		return []string{name + " demo"}
+	}
+	return nil
 }
 
 // isBesideAnswer reports whether n is the guided run or the closing links of an answer on the
@@ -224,7 +244,7 @@ func (d *document) codeEntries() (all []SearchEntry) {
 // show a wrong answer or give the right one away.
 func (d *document) searchText(n ast.Node) (text string) {
 	dir, isDirective := n.(*markdown.Directive)
-	withProse := []string{"guide", "answer", "note", "tools"}
+	withProse := []string{"guide", "answer", "note", "tools", "downloads"}
 	hasProse := !isDirective || slices.Contains(withProse, dir.Name)
 	if !hasProse || isChoiceList(n) {
 		return ""
@@ -268,7 +288,7 @@ func (e *edition) nameEntries() (all []SearchEntry, explained map[string][]strin
 	for _, kinds := range scriptKinds {
 		for _, r := range e.scriptRows(kinds) {
 			add(SearchEntry{Kind: r.Kind, Href: referencePage + ".html#" + r.ID(), Title: r.Name,
-				Names: r.KafkaNames}, r.text, r.see)
+				Names: r.KafkaNames, Code: r.Code}, r.text, r.see)
 		}
 	}
 	return all, explained

@@ -14,6 +14,7 @@ import { detailsOf } from "./analyzer.js";
  * @property {string} [context]
  * @property {string} text
  * @property {string[]} [names]
+ * @property {string} [code]
  * @property {string[]} [hints]
  * @property {string[]} [asks]
  * @property {string[]} [logged]

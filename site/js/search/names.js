@@ -59,7 +59,7 @@ export class Names {
     const row = parts.find(({ value }) => value)?.value;
     if (!row) return undefined;
     const otherWords = parts.flatMap(({ words, value }) => value ? [] : words)
-      .filter(({ text }) => !/^(?:\d+|err|error|exception)$/.test(text));
+      .filter(({ text }) => !/^(?:-?\d+|err|error|exception)$/.test(text));
     const isIdentifier = /\w[._]\w|[a-z][A-Z]/.test(name);
     return { row, isAlone: isIdentifier && this.analyzer.tokens(otherWords).length === 0 };
   }

@@ -26,12 +26,15 @@ const NOISE = [
   /\bat [\w.$]+\([^)]*\)/g, // a frame of a stack trace
   /\b(?:org|com|java|io)\.(?:[a-z]+\.)+/g, // a Java package
   /\bv?\d+(?:[.:-][\dx]+)+/g, // a version, an address or a time
+  /\b\d+ ---/g, // the process id that follows "ERROR" in Spring's log
 ];
 /** A call, or a name in camelCase or snake_case. */
 const API_NAME = /\w\(\)|\w::\w|[a-z][A-Z][a-z]|[a-z]_[a-z]/;
 const CAMEL_CASE = /\b[A-Za-z][a-z]+[A-Z][A-Za-z]*/g;
 /** A number after one of these words is a name. Any other number is the reader's own. */
-const NUMBERED = new Set(["error", "code", "kip", "acks", "chapter", "บท", "บทที่"]);
+const NUMBERED = new Set(["error", "code", "kip", "acks", "chapter", "ch", "บท", "บทที่"]);
+/** With one of these, an error's number stands for its name. "Exit code 1" is none of Kafka's. */
+const BEFORE_ERROR_CODE = ["error", "err", "error code", "error รหัส"];
 /** "What is the best way to ..." has more terms than this, and wants no definition. */
 const MAX_DEFINED_TERMS = 2;
 /** A shorter unknown word is more often another word than a typo: ACLs are not acks. */
@@ -66,6 +69,11 @@ export class QueryReader {
     for (const [name = "", ...aliases] of index.aliases) {
       const javaName = analyzer.words(name);
       for (const alias of aliases) this.replacements.add(analyzer.words(alias), javaName);
+    }
+    for (const { code, title } of index.entries.filter((entry) => entry.code)) {
+      for (const prefix of BEFORE_ERROR_CODE) {
+        this.replacements.add(analyzer.words(`${prefix} ${code}`), analyzer.words(title));
+      }
     }
   }
 
@@ -129,7 +137,7 @@ export class QueryReader {
 function withoutOwnNumbers(tokens) {
   return tokens.filter(({ term }, i) => {
     const before = tokens[i - 1]?.words[0]?.text ?? "";
-    return !/^\d/.test(term) || NUMBERED.has(before);
+    return !/^-?\d/.test(term) || NUMBERED.has(before);
   });
 }
 

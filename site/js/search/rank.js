@@ -49,6 +49,8 @@ const DEFINITION_WEIGHT = 1.05;
 const CODE_WEIGHT = 1.1;
 /** For a section that has no asks, such as an exercise or a detail of this site. */
 const UNASKED_WEIGHT = 0.72;
+/** How far a page is put ahead of its best section: only enough to decide the order. */
+const PAGE_LEAD = 0.001;
 
 export class Search {
   /** @param {Index} index */
@@ -123,9 +125,27 @@ export class Search {
    * @param {Query} query
    */
   rank(query) {
-    return this.corpus.score(query.tokens)
-      .map((result) => ({ ...result, score: result.score * weightOf(result.entry, query) }))
-      .sort((a, b) => b.score - a.score);
+    const results = this.corpus.score(query.tokens)
+      .map((result) => ({ ...result, score: result.score * weightOf(result.entry, query) }));
+    // A query that only names a page's subject finds the page before any of its sections.
+    for (const page of results.filter(({ entry }) => this.isPageAbout(entry, query))) {
+      const sections = results.filter(({ entry }) =>
+        entry.kind === "section" && entry.href.startsWith(`${page.entry.href}#`));
+      page.score = Math.max(page.score, ...sections.map(({ score }) => score + PAGE_LEAD));
+    }
+    return results.sort((a, b) => b.score - a.score);
+  }
+
+  /**
+   * Tells whether an entry is a page whose title has every term of a query.
+   * @private
+   * @param {Entry} entry
+   * @param {Query} query
+   */
+  isPageAbout({ kind, title }, { tokens }) {
+    if (kind !== "page") return false;
+    const terms = this.analyzer.read(title).map(({ term }) => term);
+    return tokens.every(({ term }) => terms.includes(term));
   }
 
   /**

@@ -9,7 +9,7 @@
  */
 
 /** An acronym, a Latin word or one hump of a camelCase name, a number, or a run of Thai. */
-const WORD = /[A-Z]{2,}s?(?![a-z])|[A-Za-z][a-z]*(?:['’][a-z]+)?|\d+|(?:[ก-ฮะ-ๅ]|[็-๎])+/g;
+const WORD = /[A-Z]{2,}s?(?![a-z])|[A-Za-z][a-z]*(?:['’][a-z]+)?|(?:\B-)?\d+|(?:[ก-ฮะ-ๅ]|[็-๎])+/g;
 const NEGATION = /^(?:\w+n['’]t|cannot|(?:ca|could|do|does|did|is|are|was|wo)nt)$/;
 
 /** @param {string} text */
@@ -35,11 +35,13 @@ export function wordsOf(text, splitRun) {
 }
 
 /**
- * Respells Thai that looks right, but was typed with other keys or in another order.
+ * Respells Thai digits, and Thai that looks right but was typed with other keys or in another
+ * order.
  * @param {string} text
  */
 export function respell(text) {
   return text.replaceAll("เเ", "แ")
+    .replace(/[๐-๙]/g, (digit) => String(digit.charCodeAt(0) - 0x0e50))
     .replace(/ํ([่-๋]?)า/g, "$1ำ")
     .replace(/ำ([่-๋])/g, "$1ำ")
     .replace(/([่-๋])([ัิ-ู])/g, "$2$1");
@@ -73,12 +75,13 @@ const stems = new Map(Object.entries({
 
 /**
  * Removes an English word's ending: "duplicates", "duplicated" and "duplication" are "duplicat".
+ * A number loses its leading zeros.
  * @param {string} word in lower case
  */
 export function stem(word) {
   let found = stems.get(word);
   if (found === undefined) {
-    found = NEGATION.test(word) ? "not" : withoutEnding(word);
+    found = NEGATION.test(word) ? "not" : withoutEnding(word).replace(/^0+(?=\d)/, "");
     stems.set(word, found);
   }
   return found;

@@ -87,6 +87,41 @@ for (const lang of ["en", "th"]) {
     }
   });
 
+  test(`${lang}: a download, a demo and a chapter are found by what readers call them`, () => {
+    for (const [place, ...asked] of [
+      ["downloads#course", "offline", "ออฟไลน์", "read the course offline"],
+      ["downloads#binaries", "prebuilt binary"],
+      ["demos#recovery", "recovery demo", "เดโม recovery"],
+      ["demos#dedup", "dedup-demo", "idem-demo"],
+      ["03-produce", "บทที่ ๓", "chapter 03"],
+      ["08-replication", "chapter 8", "ch. 8", "บทที่๘"],
+      ["12-producer", "บทที่ ๑๒"],
+    ]) {
+      for (const query of asked) assert.equal(places(lang, query)[0], place, query);
+    }
+  });
+
+  test(`${lang}: an error's number stands for its name, and no other number does`, () => {
+    for (const [query, name] of [["error 45", "out of order sequence number"],
+      ["เจอ error ๑๙", "not enough replicas"], ["error_code=27", "REBALANCE_IN_PROGRESS"],
+      ["error 1", "offset out of range"], ["error -1", "unknown server error"]]) {
+      assert.deepEqual(places(lang, query), places(lang, name), query);
+    }
+    assert.ok(places(lang, "error 45").slice(0, 3).some((place) => place.startsWith("07-idem")));
+    for (const query of ["exit code 1", "error -45", "ERROR 1 --- [main] consumer lag"]) {
+      assert.ok(!places(lang, query).some((place) => place.startsWith("reference#error-")), query);
+    }
+  });
+
+  test(`${lang}: a lesson's subject alone finds the lesson before its sections`, () => {
+    for (const [query, first] of [["idempotent", "07-idem"], ["กันซ้ำ", "07-idem"],
+      ["compaction", "06-compaction"], ["fetching", "04-fetch"],
+      ["idempotence does not work", "07-idem#not-covered"]]) {
+      const [lesson] = first.split("#");
+      assert.equal(places(lang, query).find((place) => place.startsWith(lesson)), first, query);
+    }
+  });
+
   test(`${lang}: a name leads to its row of the reference`, () => {
     for (const [query, id] of [
       ["max.poll.interval.ms", "setting-max-poll-interval-ms"],
