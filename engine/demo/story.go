@@ -115,10 +115,10 @@ func (n *storyNarrator) nameBatches(as naming, number int) {
 		name.InSentence = narration.Message{"the batch", "batch"}
 		name.InPicture = inBoth("acks=" + decimal(int64(number)))
 	case asNext:
-		name.InSentence = narration.Message{"the next batch", "batch ถัดไป"}
+		name.InSentence = narration.Message{"the next batch", "batch หลัง recovery"}
 		name.InPicture = narration.Message{"next", "ตัวถัดไป"}
 	case asSameRecords:
-		name.InSentence = narration.Message{"the same records", "record ชุดเดิม"}
+		name.InSentence = narration.Message{"the same records", "record เดิมทั้ง batch"}
 	}
 	n.story.NameBatches(name)
 }
