@@ -23,7 +23,7 @@ type step struct {
 	options map[string]string // by name, with its dashes
 }
 
-// record is a record in the step JSON. A key or a value that is not UTF-8 is not supported.
+// record is a record in a step's JSON. A key or a value that is not UTF-8 is not supported.
 type record struct {
 	Offset     int64
 	Key, Value *string

@@ -1,6 +1,6 @@
 // Package report says what is news in a run in Kafka mode, where most events are routine. Each
-// piece of news has one sentence for each language, which the transcript, the step JSON and the
-// story share.
+// piece of news has one sentence for each language, which the transcript, the steps and the story
+// share.
 package report
 
 import (

@@ -1,5 +1,5 @@
-// Package transcript writes a scenario's text and step JSON, from its commands, the events and the
-// model. Authors quote the text, so change it only to correct it. README.md describes the JSON.
+// Package transcript writes a scenario's text and steps, from its commands, the events and the
+// model. Authors quote the text, so change it only to correct it. README.md has the steps' JSON.
 //
 // What a command does itself is printed as it happens (observe.go). What it sets off is printed
 // afterwards, as one block (effects.go).
