@@ -96,7 +96,7 @@ test("the button and the changes stay put when the first run appears", async ({ 
   const play = await openLesson({ page, site }, EXAMPLE.replace('loading="lazy"', ""));
   const places = async () => [await play.button("incident.test").boundingBox(),
     await changeOf(play, "Mailers").boundingBox()];
-  await expect(page.getByRole("list", { name: "Your goal" })).toContainText("more than 12 s");
+  await expect(page.getByRole("list", { name: "Your goal" })).toContainText("more than 5 s");
   const before = await places();
   await play.button("play.start").click();
   await expectTime(play, "12:00:25");
