@@ -31,13 +31,34 @@ func TestTheHeadlineSaysWhyWritesWait(t *testing.T) {
 		{busy + "stop B; stop C; wait 9s", "Writes are waiting:", "min.insync.replicas"},
 		{busy + "stop B; stop C; wait 125s", "TimeoutException", "delivery.timeout.ms"},
 		{busy + "stop A; wait 2s; restart A", "Broker A is running, but is not in sync", "caught up"},
-		{"stop C; wait 1s; stop B; wait 1s; stop A; wait 1s; restart A", "P0 has no leader",
+		{"stop C; wait 1s; stop B; wait 1s; stop A; wait 1s; restart A", "P0, P1 and P2 have no leader",
 			"broker A is running, but the controller does not count it as alive"},
 		{"kill A; kill B; kill C; wait 20s", "No broker is running", "nothing can be written"},
 		{dark + "wait 20s", "Writes are waiting:", "no broker is running"},
 		{dark + "wait 125s", " sends failed", "No broker is running"},
 		{dark + "wait 125s; restart A; restart B; restart C; wait 10s", "flowing now", " sends failed"},
 		{"producer p linger.ms=20000; load 1/s; wait 5s", "records waiting", "still in the buffer"},
+	})
+}
+
+func TestTheHeadlineNamesEveryPartitionThatIsAffected(t *testing.T) {
+	const (
+		six  = threeBrokers + "config partitions=6; "
+		busy = "load 6/s; wait 2s; "
+	)
+	checkHeadlineCases(t, "", []headlineCase{
+		{threeBrokers + "stop B; stop C; wait 3s", "P0, P1 and P2 have too few in-sync replicas:", ""},
+		{threeBrokers + "config partitions=1; stop B; stop C; wait 3s", "P0 has too few", ""},
+		{six + "stop B; stop C; wait 3s", "6 partitions have too few", ""},
+		{threeBrokers + busy + "stop B; stop C; wait 3s", "waiting", "P0, P1 and P2 have fewer in-sync"},
+		{six + "producer p acks=1; " + busy + "kill A; wait 4s", "Writes to P0 and P3",
+			"P0 and P3 have lost their leader, broker A, and get a new one"},
+		{"config mode=kafka partitions=2 retention.ms=2000; send a --partition 0; " +
+			"send b --partition 1; wait 5s", "P0 and P1 keep records beyond retention.ms", ""},
+		{oneBroker + annHasTea + "topic orders partitions=4; producer p; send x --partition 1; " +
+			"send y --partition 3; wait 2s", "P1 and P3 are new, and have 2 unread records", "finds them"},
+		{"config mode=kafka partitions=3; consumer k; load 3/s --keys 9; wait 5s; kill k; wait 9s",
+			"growing", "is not reading P0, P1 and P2."},
 	})
 }
 

@@ -27,12 +27,14 @@ var causeClaims = []headlineClaim{
 			route := w.state["routes"]["consumer:"+words[0]+"/orders-"+words[2]]
 			return route["leader"] == "broker:"+words[1] && w.consumer(words[0])["up"] == true
 		}),
-	claim(`The new partition P(\d) has \d+ unread records?: `+aGroup+` finds`,
+	claim(`(?:The new partition )?`+somePartitions+` (?:has|are new, and have) \d+ unread records?: `+
+		aGroup+` finds`,
 		func(w *witness, words []string) bool {
-			isAssigned := anyRow(w.state["assignments"], func(r storytest.Row) bool {
-				return r["group"] == groupIn(words[1:]) && r["partition"] == "orders-"+words[0]
+			return w.kinds["create"] > 0 && w.holdsOf(words[0], func(p string) bool {
+				return !anyRow(w.state["assignments"], func(r storytest.Row) bool {
+					return r["group"] == groupIn(words[1:]) && r["partition"] == "orders-"+p
+				})
 			})
-			return w.kinds["create"] > 0 && !isAssigned
 		}),
 	claim(`the hot partition P(\d) has (\d+) of the (\d+) unprocessed`,
 		func(w *witness, words []string) bool {
@@ -44,17 +46,21 @@ var causeClaims = []headlineClaim{
 			}
 			return false
 		}),
-	claim(`P(\d) keeps records beyond retention.ms: (.*)`,
+	claim(somePartitions+` keeps? records beyond retention.ms: (.*)`,
 		func(w *witness, words []string) bool {
-			ages := w.agesIn(words[0])
-			limitMs := w.topicSetting("retention.ms")
-			hasNewer := slices.Min(ages) <= limitMs
-			return slices.Max(ages) > limitMs && hasNewer == strings.Contains(words[1], "active segment")
+			limitMs, saysNewer := w.topicSetting("retention.ms"), strings.Contains(words[1], "active")
+			return w.holdsOf(words[0], func(p string) bool {
+				ages := w.agesIn(p)
+				return ages != nil && slices.Max(ages) > limitMs && (slices.Min(ages) <= limitMs) == saysNewer
+			})
 		}),
-	claim(`P(\d) keeps records beyond retention.bytes`, func(w *witness, words []string) bool {
-		segments := w.state.Where("segments", "replica", w.leaderLog(words[0]))
-		return len(segments) == 1 && number(segments[0], "size") > w.topicSetting("retention.bytes")
-	}),
+	claim(somePartitions+` keeps? records beyond retention.bytes`,
+		func(w *witness, words []string) bool {
+			return w.holdsOf(words[0], func(p string) bool {
+				segments := w.state.Where("segments", "replica", w.leaderLog(p))
+				return len(segments) == 1 && number(segments[0], "size") > w.topicSetting("retention.bytes")
+			})
+		}),
 }
 
 var coordinatorClaims = []headlineClaim{

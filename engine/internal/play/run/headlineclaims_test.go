@@ -31,6 +31,8 @@ var (
 const (
 	aGroup   = `(?:the group “(\w+)”|the group|consumer (\w+))`
 	someOfUs = `((?:[A-C], )*(?:[A-C] and )?[A-C])`
+
+	somePartitions = `((?:P\d, )*(?:P\d and )?P\d|\d+ partitions)`
 )
 
 var headlineClaims = slices.Concat(harmClaims, writeClaims, groupClaims, causeClaims,
@@ -147,25 +149,30 @@ var writeClaims = []headlineClaim{
 			return p["leaderless"] == true || w.state["actors"][p.Text("leader")]["up"] == false
 		})
 	}),
-	claim(`P(\d) has no leader`, func(w *witness, words []string) bool {
-		return w.partition(words[0])["leaderless"] == true
+	claim(somePartitions+` ha(?:s|ve) no leader`, func(w *witness, words []string) bool {
+		return w.holdsOf(words[0], func(p string) bool { return w.partition(p)["leaderless"] == true })
 	}),
 	claim(`broker (\w) is running, but the controller does not count it`,
 		func(w *witness, words []string) bool {
 			return w.broker(words[0])["up"] == true && w.broker(words[0])["fenced"] == true
 		}),
-	claim(`P(\d) has lost its leader, broker (\w)`, func(w *witness, words []string) bool {
-		return w.partition(words[0])["leader"] == "broker:"+words[1] &&
-			w.state["replicas"][words[1]+"/orders-"+words[0]]["role"] != "leader"
-	}),
+	claim(somePartitions+` ha(?:s|ve) lost \w+ leader, broker (\w)`,
+		func(w *witness, words []string) bool {
+			return w.holdsOf(words[0], func(p string) bool {
+				return w.partition(p)["leader"] == "broker:"+words[1] &&
+					w.state["replicas"][words[1]+"/orders-"+p]["role"] != "leader"
+			})
+		}),
 	claim(`(\w) leads P(\d) now`, func(w *witness, words []string) bool {
 		return w.partition(words[1])["leader"] == "broker:"+words[0] &&
 			number(w.partition(words[1]), "epoch") > 0
 	}),
-	claim(`P(\d) (?:has too few|has fewer|is below)`, func(w *witness, words []string) bool {
-		minimum := w.topicSetting("min.insync.replicas")
-		return int64(len(w.partition(words[0])["isr"].([]any))) < minimum
-	}),
+	claim(somePartitions+` (?:ha(?:s|ve) (?:too few|fewer)|(?:is|are) below)`,
+		func(w *witness, words []string) bool {
+			return w.holdsOf(words[0], func(p string) bool {
+				return int64(len(w.partition(p)["isr"].([]any))) < w.topicSetting("min.insync.replicas")
+			})
+		}),
 }
 
 var groupClaims = []headlineClaim{
@@ -313,6 +320,20 @@ func (w *witness) broker(name string) storytest.Row { return w.state["actors"]["
 
 func (w *witness) partition(index string) storytest.Row {
 	return w.state["partitions"]["orders-"+index]
+}
+
+// holdsOf reports whether something is true of the partitions that a text names, or of as many as
+// it counts. holds gets a partition's index.
+func (w *witness) holdsOf(text string, holds func(index string) bool) bool {
+	counted, isCount := strings.CutSuffix(text, " partitions")
+	found := 0
+	for name := range w.state["partitions"] {
+		index, ok := strings.CutPrefix(name, "orders-")
+		if ok && (isCount || strings.Contains(text, "P"+index)) && holds(index) {
+			found++
+		}
+	}
+	return found >= max(toInt(counted), strings.Count(text, "P"))
 }
 
 func anyRow(rows map[string]storytest.Row, matches func(storytest.Row) bool) bool {

@@ -74,20 +74,30 @@ func (h *Headlines) zombieReader() (none Headline) {
 	return none
 }
 
-// undiscoveredPartition reports a new partition that has records, and is in no assignment yet.
+// undiscoveredPartition reports the new partitions that have records, and are in no assignment yet.
 func (h *Headlines) undiscoveredPartition() (none Headline) {
 	for _, g := range h.groups() {
-		for _, p := range model.PartitionsOf(g.Topics) {
-			if !g.IsNew(p) || g.Backlog(p) == 0 || !isUndiscovered(g, p) {
-				continue
+		var unread int64
+		names, count := h.partitionNames(func(p *model.Partition) bool {
+			if !slices.Contains(g.Topics, p.Topic) || !g.IsNew(p) || !isUndiscovered(g, p) {
+				return false
 			}
-			return Headline{
-				Lead: h.say("The new partition {0} has {1:unread record}:",
-					"partition ใหม่ {0} มี {1} record ที่ยังไม่ได้อ่าน:", p.ShortName(), g.Backlog(p)),
-				Rest: h.say("{0} finds it only when it refreshes its metadata (metadata.max.age.ms).",
-					"{0} จะเห็นก็ต่อเมื่อขอ metadata รอบใหม่ (metadata.max.age.ms)", h.nameOf(g)),
-			}
+			unread += g.Backlog(p)
+			return g.Backlog(p) > 0
+		})
+		if count == 0 {
+			continue
 		}
+		lead := h.say("The new partition {0} has {1:unread record}:",
+			"partition ใหม่ {0} มี {1} record ที่ยังไม่ได้อ่าน:", names, unread)
+		if count > 1 {
+			lead = h.say("{0} are new, and have {1} unread records:",
+				"{0} เพิ่งเพิ่มเข้ามา และมี {1} record ที่ยังไม่ได้อ่าน:", names, unread)
+		}
+		return Headline{lead, h.say(
+			"{0} finds {1} only when it refreshes its metadata (metadata.max.age.ms).",
+			"{0} จะเห็นก็ต่อเมื่อขอ metadata รอบใหม่ (metadata.max.age.ms)",
+			h.nameOf(g), inflect(count, "it", "them"))}
 	}
 	return none
 }
@@ -138,39 +148,49 @@ func (h *Headlines) hotShare(g *model.Group, now moment) string {
 		hot.ShortName(), g.Backlog(hot), g.Backlog(g.Started()...))
 }
 
-// idleRetention reports a log that is past a retention limit, and has only its active segment.
+// idleRetention reports the logs that are past a retention limit, and have only an active segment.
 func (h *Headlines) idleRetention(nowMs int64) (none Headline) {
 	for _, p := range h.model.Partitions {
-		l := p.Leader
-		limits := &p.Topic.Settings
-		if !limits.Deletes || len(l.Segments) != 1 || len(l.Batches) == 0 {
+		setting, isAllExpired := exceededRetention(p, nowMs)
+		if setting == "" {
 			continue
 		}
-		isExpired := func(b *model.Stored) bool {
-			newest := b.Batch.Records[len(b.Batch.Records)-1]
-			return limits.Retention.Ms >= 0 && nowMs-newest.SentMs > limits.Retention.Ms
-		}
-		var setting string
-		switch {
-		case isExpired(l.Batches[0]):
-			setting = "retention.ms"
-		case limits.Retention.Bytes > 0 && l.Active().Size > limits.Retention.Bytes:
-			setting = "retention.bytes"
-		default:
-			continue
-		}
+		names, count := h.partitionNames(func(other *model.Partition) bool {
+			exceeded, isAll := exceededRetention(other, nowMs)
+			return exceeded == setting && isAll == isAllExpired
+		})
 		why := h.say("retention deletes only whole segments, and the old records share the active "+
 			"segment with newer ones.",
 			"retention ลบได้ทีละทั้ง segment และ record เก่ายังอยู่ใน active segment เดียวกับ record ใหม่")
-		if isExpired(l.Batches[len(l.Batches)-1]) {
+		if isAllExpired {
 			why = h.say("they stay until a retention check finds them (log.retention.check.interval.ms).",
 				"ต้องรอให้ถึงรอบตรวจ retention ก่อน (log.retention.check.interval.ms)")
 		}
 		return Headline{
-			Lead: h.say("{0} keeps records beyond {1}:", "{0} ยังเก็บ record ไว้เกิน {1}:",
-				p.ShortName(), setting),
+			Lead: h.say("{0} {2} records beyond {1}:", "{0} ยังเก็บ record ไว้เกิน {1}:",
+				names, setting, inflect(count, "keeps", "keep")),
 			Rest: why,
 		}
 	}
 	return none
+}
+
+// exceededRetention returns the limit that a partition's only segment is past, or "".
+func exceededRetention(p *model.Partition, nowMs int64) (setting string, isAllExpired bool) {
+	l := p.Leader
+	limits := &p.Topic.Settings
+	if !limits.Deletes || len(l.Segments) != 1 || len(l.Batches) == 0 {
+		return "", false
+	}
+	isExpired := func(b *model.Stored) bool {
+		newest := b.Batch.Records[len(b.Batch.Records)-1]
+		return limits.Retention.Ms >= 0 && nowMs-newest.SentMs > limits.Retention.Ms
+	}
+	switch {
+	case isExpired(l.Batches[0]):
+		setting = "retention.ms"
+	case limits.Retention.Bytes > 0 && l.Active().Size > limits.Retention.Bytes:
+		setting = "retention.bytes"
+	}
+	return setting, isExpired(l.Batches[len(l.Batches)-1])
 }

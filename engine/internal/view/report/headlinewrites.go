@@ -63,24 +63,17 @@ func (h *Headlines) isFlowing(nowMs int64) bool {
 // writesTo is the subject of a sentence about the writes that stall. It names their partitions,
 // unless no other partition has been written to.
 func (h *Headlines) writesTo(isAffected func(*model.Partition) bool) string {
-	const maxNamed = 3
-	var names []string
 	written := 0
 	for _, p := range h.model.Partitions {
 		if p.Sends.Sent > 0 {
 			written++
 		}
-		if isAffected(p) {
-			names = append(names, p.ShortName())
-		}
 	}
-	switch {
-	case len(names) == 0 || len(names) == written:
+	names, count := h.partitionNames(isAffected)
+	if count == 0 || count == written {
 		return h.say("Writes", "การเขียน")
-	case len(names) > maxNamed:
-		return h.say("Writes to {0} partitions", "การเขียนลง {0} partition ", len(names))
 	}
-	return h.say("Writes to {0}", "การเขียนลง {0} ", list(h.words, names))
+	return h.say("Writes to {0}", "การเขียนลง {0} ", names)
 }
 
 func (h *Headlines) stall(nowMs int64) (none Headline) {
@@ -125,15 +118,25 @@ func (h *Headlines) outage() (none Headline) {
 	for _, p := range h.model.Partitions {
 		if p.Leaderless {
 			return Headline{
-				Lead: h.say("{0} has no leader:", "{0} ไม่มี leader", p.ShortName()),
+				Lead: h.say("{0}:", "{0}", h.haveNoLeader(p)),
 				Rest: h.say("{0}.", "เพราะ{0}", h.words.Clause(h.whyLeaderless(p))),
 			}
 		}
-		if p.ISR.Len() < p.MinISR() {
+		if isBelowMinISR(p) {
 			return h.tooFewInSync(p)
 		}
 	}
 	return none
+}
+
+func isBelowMinISR(p *model.Partition) bool { return p.ISR.Len() < p.MinISR() }
+
+// haveNoLeader returns a clause about p, and all that are without a leader for the same reason.
+func (r *Reporter) haveNoLeader(p *model.Partition) string {
+	names, count := r.partitionNames(func(other *model.Partition) bool {
+		return other.Leaderless && r.whyLeaderless(other) == r.whyLeaderless(p)
+	})
+	return r.say("{0} {1} no leader", "{0} ไม่มี leader", names, inflect(count, "has", "have"))
 }
 
 // awaitsUncleanElection reports whether a partition has no leader although any active broker would
@@ -160,7 +163,9 @@ func (r *Reporter) whyLeaderless(p *model.Partition) string {
 }
 
 func (h *Headlines) tooFewInSync(p *model.Partition) Headline {
-	lead := h.say("{0} has too few in-sync replicas:", "ISR ของ {0} เหลือน้อยเกินไป", p.ShortName())
+	names, count := h.partitionNames(isBelowMinISR)
+	lead := h.say("{0} {1} too few in-sync replicas:", "ISR ของ {0} เหลือน้อยเกินไป",
+		names, inflect(count, "has", "have"))
 	if l := catchingUp(p.Replicas); l != nil {
 		return Headline{lead, h.say("broker {0} is not back in sync yet, so acks=all is refused.",
 			"broker {0} ยังตามไม่ทัน จึงเขียนด้วย acks=all ไม่ได้", l.Name)}

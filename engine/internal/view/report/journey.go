@@ -71,31 +71,18 @@ func (r *Reporter) whyWaiting(record *model.Record) string {
 	}
 	switch isFlying, needsAll := o.State == model.InFlight, o.Acks == partition.AcksAll; {
 	case p.Leaderless:
-		return r.say("{0} has no leader, since {1}", "{0} ไม่มี leader เพราะ{1}",
-			p.ShortName(), r.words.Clause(r.whyLeaderless(p)))
-	case p.LacksLeader() && r.model.ControllerDown:
-		return say("{1} has lost its leader, {2}, and there is no controller to elect another",
-			"{1} เสีย leader คือ {2} ไป และไม่มี controller มาเลือกตัวใหม่")
-	case p.LacksLeader() && needsAll && holdsUpTopic(p):
-		return say("{1} has lost its leader, {2}, and the other partitions wait for its copy, until "+
-			"the controller notices",
-			"{1} เสีย leader คือ {2} ไป ส่วน partition อื่นก็รอสำเนาจาก {2} จนกว่า controller จะรู้")
+		return r.say("{0}, since {1}", "{0} เพราะ{1}",
+			r.haveNoLeader(p), r.words.Clause(r.whyLeaderless(p)))
 	case p.LacksLeader():
-		return say("{1} has lost its leader, {2}, and gets a new one only when the controller notices",
-			"{1} เสีย leader คือ {2} ไป และจะได้ตัวใหม่ก็ต่อเมื่อ controller รู้")
+		return r.lostLeader(p, needsAll)
 	case isFlying && o.To != p.Leader.Broker:
 		return say("{2} leads {1} now, but {0} still waits for {3} to answer, up to request.timeout.ms",
 			"{2} เป็น leader ของ {1} แล้ว แต่ {0} ยังรอคำตอบจาก {3} จนกว่าจะครบ request.timeout.ms")
 	case !r.knowsLeader(event.ProducerRole, record.From.Name, p):
 		return say("{2} leads {1} now, but {0} has not heard of that yet",
 			"{2} เป็น leader ของ {1} แล้ว แต่ {0} ยังไม่รู้")
-	case needsAll && p.ISR.Len() < p.MinISR() && catchingUp(p.Replicas) != nil:
-		other = catchingUp(p.Replicas).Broker
-		return say("{3} is still catching up, so {1} is below min.insync.replicas",
-			"{3} ยังตามไม่ทัน ISR ของ {1} จึงต่ำกว่า min.insync.replicas")
-	case needsAll && p.ISR.Len() < p.MinISR():
-		return say("{1} has fewer in-sync replicas than min.insync.replicas, which acks=all needs",
-			"ISR ของ {1} ต่ำกว่า min.insync.replicas จึงเขียนด้วย acks=all ไม่ได้")
+	case needsAll && isBelowMinISR(p):
+		return r.belowMinISR(p)
 	case needsAll && p.Leader.Isolated && p.ISR.Len() > 1:
 		return say("acks=all needs the followers of {1}, and they cannot reach its leader, {2}",
 			"acks=all ต้องรอ follower ของ {1} ซึ่งติดต่อ leader คือ {2} ไม่ได้")
@@ -115,6 +102,38 @@ func (r *Reporter) whyWaiting(record *model.Record) string {
 	}
 	return say("the batch for {1} is still in the buffer of {0}",
 		"batch ของ {1} ยังอยู่ใน buffer ของ {0}")
+}
+
+// lostLeader is about p and the other partitions of its leader, which is gone but not replaced.
+func (r *Reporter) lostLeader(p *model.Partition, needsAll bool) string {
+	names, count := r.partitionNames(func(other *model.Partition) bool {
+		return !other.Leaderless && other.LacksLeader() && other.Leader.Broker == p.Leader.Broker
+	})
+	say := func(en, th string) string {
+		return r.say("{0} {2} leader, broker {1}, and "+en, "{0} เสีย leader คือ broker {1} ไป "+th, names,
+			p.Leader.Name, inflect(count, "has lost its", "have lost their"), inflect(count, "gets", "get"))
+	}
+	switch {
+	case r.model.ControllerDown:
+		return say("there is no controller to elect another", "และไม่มี controller มาเลือกตัวใหม่")
+	case needsAll && holdsUpTopic(p):
+		return say("the other partitions wait for its copy, until the controller notices",
+			"ส่วน partition อื่นก็รอสำเนาจาก broker {1} จนกว่า controller จะรู้")
+	}
+	return say("{3} a new one only when the controller notices", "และจะได้ตัวใหม่ก็ต่อเมื่อ controller รู้")
+}
+
+// belowMinISR is about p and the other partitions that refuse acks=all.
+func (r *Reporter) belowMinISR(p *model.Partition) string {
+	names, count := r.partitionNames(isBelowMinISR)
+	if l := catchingUp(p.Replicas); l != nil {
+		return r.say("broker {1} is still catching up, so {0} {2} below min.insync.replicas",
+			"broker {1} ยังตามไม่ทัน ISR ของ {0} จึงต่ำกว่า min.insync.replicas",
+			names, l.Name, inflect(count, "is", "are"))
+	}
+	return r.say("{0} {1} fewer in-sync replicas than min.insync.replicas, which acks=all needs",
+		"ISR ของ {0} ต่ำกว่า min.insync.replicas จึงเขียนด้วย acks=all ไม่ได้",
+		names, inflect(count, "has", "have"))
 }
 
 // holdsUpTopic reports whether a partition's leader is in the ISR of others, and of them all.

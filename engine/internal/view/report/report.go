@@ -162,6 +162,29 @@ func list(words narration.Language, all []string) string {
 	return words.Say("{0} and {1}", "{0} และ {1}", strings.Join(all[:last], ", "), all[last])
 }
 
+// partitionNames lists the few partitions that match, or counts more.
+func (r *Reporter) partitionNames(matches func(*model.Partition) bool) (text string, count int) {
+	const maxNamed = 3
+	var names []string
+	for _, p := range r.model.Partitions {
+		if matches(p) {
+			names = append(names, p.ShortName())
+		}
+	}
+	if len(names) > maxNamed {
+		return r.say("{0} partitions", "{0} partition", len(names)), len(names)
+	}
+	return list(r.words, names), len(names)
+}
+
+// inflect returns the English words that agree with a count.
+func inflect(count int, singular, plural string) string {
+	if count == 1 {
+		return singular
+	}
+	return plural
+}
+
 // recordNames lists a few records. It counts more, and names the oldest and the newest.
 func recordNames(words narration.Language, all []*model.Record) string {
 	const maxNamed = 4
