@@ -125,6 +125,7 @@ func TestWrongWords(t *testing.T) {
 		{[]string{"produce-demo", "--", "--acks"}, `produce-demo: unexpected argument "--acks"`},
 		{[]string{"produce-demo", "—acks", "1"},
 			`produce-demo: unexpected argument "—acks" (start a flag with two hyphens, not a dash)`},
+		{[]string{"play", "−lang", "th"}, `play: unexpected argument "−lang" (start a flag with two`},
 		{[]string{"idem-demo", "--resend", "true"},
 			`idem-demo: unexpected argument "true" (write --resend=true)`},
 		{[]string{"idem-demo", "--pid", "1", "true"}, "idem-demo: unexpected argument \"true\"\n"},

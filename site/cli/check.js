@@ -2,8 +2,8 @@
 
 import { existsSync, realpathSync } from "node:fs";
 import { normalize, resolve } from "node:path";
-import { parseArgs } from "node:util";
 
+import { readArgs } from "./args.js";
 import { isByProduct, repeatsPages } from "./built-site.js";
 import { checkElement } from "./elements.js";
 import { checkEntryScripts } from "./entry-scripts.js";
@@ -70,8 +70,7 @@ export async function check(engine, args) {
   try {
     command = readCommand(args);
   } catch (error) {
-    const why = /** @type {Error} */ (error).message.replace(/\. To specify .*/s, "");
-    process.stderr.write(`kaen-log: check: ${why}\n${USAGE}`);
+    process.stderr.write(`kaen-log: check: ${/** @type {Error} */ (error).message}\n${USAGE}`);
     return 2;
   }
   const { files, named, help, strict, update, site } = command;
@@ -106,10 +105,10 @@ export async function check(engine, args) {
 
 /** @param {string[]} args */
 function readCommand(args) {
-  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: {
-    strict: { type: "boolean" }, root: { type: "string" }, help: { type: "boolean", short: "h" },
+  const { values, positionals } = readArgs(args, {
+    strict: { type: "boolean" }, root: { type: "string" },
     update: { type: "boolean" }, "base-url": { type: "string" },
-  } });
+  });
   if (positionals.length === 0 && !values.help) throw new Error("missing FILES");
   const files = positionals.flatMap((path) => {
     const script = path.replace(/(\.th)?\.txt$/, ".klog"); // a golden file stands for its script

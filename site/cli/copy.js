@@ -2,8 +2,8 @@
 
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 
+import { readArgs } from "./args.js";
 import { RECORD, applyPlan, planCopy } from "./copy-folder.js";
 import { isFolder, reasonOf } from "./files.js";
 import { counted } from "./report.js";
@@ -41,8 +41,7 @@ export function copy(args) {
   try {
     command = readCommand(args);
   } catch (error) {
-    const why = /** @type {Error} */ (error).message.replace(/\. To specify .*/s, "");
-    process.stderr.write(`kaen-log: copy: ${why}\n${USAGE}`);
+    process.stderr.write(`kaen-log: copy: ${/** @type {Error} */ (error).message}\n${USAGE}`);
     return 2;
   }
   const { dir, help } = command;
@@ -67,8 +66,7 @@ export function copy(args) {
 
 /** @param {string[]} args */
 function readCommand(args) {
-  const { values: { help }, positionals } = parseArgs({ args, allowPositionals: true,
-    options: { help: { type: "boolean", short: "h" } } });
+  const { values: { help }, positionals } = readArgs(args, {});
   const [dir = ""] = positionals;
   if (!dir && !help) throw new Error("missing DIR, such as public/kaen-log");
   if (positionals.length > 1) throw new Error(`want one DIR, found ${positionals.length}`);

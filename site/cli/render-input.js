@@ -6,6 +6,7 @@ import { callDecode } from "../runtime/calls.js";
 import { translator } from "../ui/i18n.js";
 import { incidentMistake, readIncident } from "../ui/incident/markup.js";
 import { sourceOf } from "../ui/source/source.js";
+import { UsageError } from "./args.js";
 import { whyUnknown } from "./elements.js";
 import { CHECKED, decodePage, fileAt, readBytes, reasonOf } from "./files.js";
 import { formatOf } from "./formats.js";
@@ -29,8 +30,6 @@ import { Places } from "./places.js";
  */
 
 /** A wrong command line. */
-export class UsageError extends Error {}
-
 /**
  * @param {Caller} engine
  * @param {string} path a file, PAGE#ID, or - for standard input

@@ -1,7 +1,6 @@
 // kaen-log render: writes a picture of a script or a lesson as SVG.
 
 import { isatty } from "node:tty";
-import { parseArgs } from "node:util";
 
 import { callPlay } from "../runtime/calls.js";
 import pictureTokens from "../ui/css/picture-tokens.css";
@@ -10,8 +9,9 @@ import { boundsOf } from "../ui/guide/author-guide.js";
 import { loadAll } from "../ui/lazy.js";
 import { Recording } from "../ui/player/recording.js";
 import { commandsIn } from "../ui/session/cue.js";
+import { UsageError, readArgs } from "./args.js";
 import { incidentFile } from "./render-incident.js";
-import { UsageError, readInput } from "./render-input.js";
+import { readInput } from "./render-input.js";
 import { pictureOf, themeOf } from "./render-picture.js";
 
 /** @import { PlayStep } from "../embed/klog.mjs" */
@@ -50,10 +50,9 @@ export async function render(engine, args) {
     process.stdout.write(HELP);
     return 0;
   } catch (error) {
-    const { message, code } = /** @type {NodeJS.ErrnoException} */ (error);
-    const isUsage = error instanceof UsageError || code?.startsWith("ERR_PARSE_ARGS");
-    process.stderr.write(
-      `kaen-log: render: ${message.replace(/\. To specify .*/s, "")}\n${isUsage ? USAGE : ""}`);
+    const { message } = /** @type {Error} */ (error);
+    const isUsage = error instanceof UsageError;
+    process.stderr.write(`kaen-log: render: ${message}\n${isUsage ? USAGE : ""}`);
     return isUsage ? 2 : 1;
   }
 }
@@ -67,10 +66,9 @@ function readCommand(words) {
   const args = [...words];
   const at = args.findIndex((word, i) => word === "--step" && /^-\d/.test(args[i + 1] ?? ""));
   if (at >= 0) args.splice(at, 2, `--step=${args[at + 1]}`);
-  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: {
+  const { values, positionals } = readArgs(args, {
     step: { type: "string" }, view: { type: "string" }, lang: { type: "string" },
-    help: { type: "boolean", short: "h" },
-  } });
+  });
   if (values.help) return null;
   const [path = "-", extra] = positionals;
   if (extra !== undefined) {

@@ -5,6 +5,7 @@ package cliargs
 import (
 	"errors"
 	"strings"
+	"unicode/utf8"
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/internal/text/option"
@@ -206,7 +207,8 @@ func unexpected(c Command, args []string) string {
 }
 
 func longDash(word string) bool {
-	return strings.HasPrefix(word, "–") || strings.HasPrefix(word, "—")
+	first, _ := utf8.DecodeRuneInString(word)
+	return first != '-' && option.IsDash(first)
 }
 
 func unknownFlag(c Command, name string) string {

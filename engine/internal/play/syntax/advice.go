@@ -67,9 +67,16 @@ var (
 		" ให้ใช้ = ตามด้วยค่าหรือช่วง เช่น lag=0..5"}
 )
 
-// advise replaces the error for a word of a command, if it can tell what was meant.
-func (p *Parser) advise(c *Command, w word, err *Error) *Error {
+// advise replaces the error for a word of a command, if it can tell what was meant. isOption says
+// that the word was read as an option.
+func (p *Parser) advise(c *Command, w word, isOption bool, err *Error) *Error {
 	typed, own := option.Fold(w[0].text), c.in(p.mode)
+	if !isOption && strings.HasPrefix(typed, "-") { // an option with one dash
+		typed = "-" + typed
+		if near := option.Near(typed, names(own.options)); len(near) == 1 {
+			typed = strings.TrimPrefix(near[0], "--")
+		}
+	}
 	advice := ""
 	switch spelling := p.meantSpelling(own, typed); {
 	case w[0].quoted || err.Column != w.column(): // or the word is right, and its value is wrong

@@ -143,10 +143,12 @@ func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 		c.recordWords = words[:0] // overwrites only the words that have been read
 	}
 	var w word
+	var name string
+	isOption := false
 	for len(words) > 0 && err == nil {
 		w = words[0]
 		words = words[1:]
-		if name, ok := optionName(w, c.options, c.records || given < len(c.args)); ok {
+		if name, isOption = optionName(w, c.options, c.records || given < len(c.args)); isOption {
 			words, err = p.option(c, name, w, words)
 			continue
 		}
@@ -168,7 +170,7 @@ func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 	}
 	switch {
 	case err != nil:
-		return p.advise(c, w, err)
+		return p.advise(c, w, isOption, err)
 	case l.atJSON && given > 0:
 		return p.fail(c.recordWords[0].column(), errJSONAlone)
 	case l.atJSON:

@@ -31,3 +31,24 @@ func TestTheCommandsAreListedAtMostOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOptionWithOneDashGetsItsSpelling(t *testing.T) {
+	const kafka = "config mode=kafka\n"
+	for script, want := range map[string]string{
+		"consumer a -group g":               `does not take "-group": did you mean --group G?`,
+		kafka + "consumer a -group g":       "did you mean --group G?",
+		"consumer a -group=g":               "did you mean --group G?",
+		"consumer a -grup g":                "did you mean --group G?",
+		"fetch -max-bytes 5":                "did you mean --max-bytes N?",
+		"expect log=tea -topic orders":      "did you mean --topic NAME?",
+		"consumer a –from-beginning":        "did you mean seek earliest?",
+		kafka + "producer p -linger-ms 100": "did you mean linger.ms=VALUE?",
+		"consumer a –group":                 "--group needs a value",
+		"fetch 0 -1":                        `unexpected "-1"`,
+	} {
+		_, errs := NewParser(narration.Language{}).Script([]byte(script))
+		if len(errs) != 1 || !strings.Contains(errs[0].Message, want) {
+			t.Errorf("%q: got %v, want %q", script, errs, want)
+		}
+	}
+}
