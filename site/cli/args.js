@@ -2,6 +2,7 @@
 
 import { parseArgs } from "node:util";
 
+/** A wrong command line. */
 export class UsageError extends Error {}
 
 /** A word that begins with hyphens, or with the dashes that a text editor makes of them. */

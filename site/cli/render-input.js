@@ -29,7 +29,6 @@ import { Places } from "./places.js";
  * @property {ReturnType<typeof readIncident>} [incident]
  */
 
-/** A wrong command line. */
 /**
  * @param {Caller} engine
  * @param {string} path a file, PAGE#ID, or - for standard input

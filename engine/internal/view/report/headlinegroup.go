@@ -243,7 +243,8 @@ func (h *Headlines) whyNoReader(g *model.Group, p *model.Partition) string {
 		return slices.Contains(g.Started(), other) && g.Backlog(other) > 0 && readerOf(g, other) == nil
 	})
 	if !slices.Contains(h.model.Groups, g) {
-		return h.say("consumer {0} is not reading {1}", "consumer {0} ไม่ได้อ่าน {1} อยู่", g.Name, unread)
+		return h.say("consumer {0} is not reading {1}", "consumer {0} ไม่ได้อ่าน {1} อยู่",
+			g.Name, unread)
 	}
 	if !slices.ContainsFunc(g.Consumers, func(c *model.Consumer) bool { return !c.Ended() }) {
 		return h.say("no member of {0} is running", "{0} ไม่เหลือ member ที่ทำงานอยู่", h.nameOf(g))

@@ -110,8 +110,9 @@ func (r *Reporter) lostLeader(p *model.Partition, needsAll bool) string {
 		return !other.Leaderless && other.LacksLeader() && other.Leader.Broker == p.Leader.Broker
 	})
 	say := func(en, th string) string {
-		return r.say("{0} {2} leader, broker {1}, and "+en, "{0} เสีย leader คือ broker {1} ไป "+th, names,
-			p.Leader.Name, inflect(count, "has lost its", "have lost their"), inflect(count, "gets", "get"))
+		return r.say("{0} {2} leader, broker {1}, and "+en, "{0} เสีย leader คือ broker {1} ไป "+th,
+			names, p.Leader.Name, inflect(count, "has lost its", "have lost their"),
+			inflect(count, "gets", "get"))
 	}
 	switch {
 	case r.model.ControllerDown:
@@ -120,7 +121,8 @@ func (r *Reporter) lostLeader(p *model.Partition, needsAll bool) string {
 		return say("the other partitions wait for its copy, until the controller notices",
 			"ส่วน partition อื่นก็รอสำเนาจาก broker {1} จนกว่า controller จะรู้")
 	}
-	return say("{3} a new one only when the controller notices", "และจะได้ตัวใหม่ก็ต่อเมื่อ controller รู้")
+	return say("{3} a new one only when the controller notices",
+		"และจะได้ตัวใหม่ก็ต่อเมื่อ controller รู้")
 }
 
 // belowMinISR is about p and the other partitions that refuse acks=all.
