@@ -36,6 +36,9 @@ func (r *Report) explainFailure(t *trial) error {
 		if problem.Detail != "" {
 			r.Details = []string{problem.Detail}
 		}
+		for _, headline := range problem.MoreDamage {
+			r.addDetail("Also: {0}", "นอกจากนี้: {0}", headline)
+		}
 	}
 	r.hintAtMissingCalls(run, t.program)
 	r.hintAtExit(run)

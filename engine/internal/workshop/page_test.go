@@ -195,7 +195,7 @@ func TestThePictureFollowsTheHistory(t *testing.T) {
 		{"commit", "start", "Cooks order 17", "kitchen", "cooked [#17]"},
 		{"commit", "start", "Cooks order 17", "program", "running position 3"},
 		{"commit", "start", "crashes", "program", "crashed"},
-		{"commit", "start", atTheEnd, "broker", "topic orders [#17] [#12]! [#14] [#21] committed 4"},
+		{"commit", "start", atTheEnd, "broker", "topic orders [#17] [#12]! [#14]! [#21] committed 4"},
 		{"parallel", "start", "cooks drop", "kitchen", "cooking cooked [#12]"},
 		{"parallel", "start", "Returns order 17", "broker",
 			"topic orders [#17] [#12] [marker] [#14] [#21] no commit yet"},
@@ -225,13 +225,13 @@ func TestThePictureFollowsTheHistory(t *testing.T) {
 func TestTheLastPictureShowsWhatTheHeadlineMisses(t *testing.T) {
 	for _, c := range []struct{ level, program, card, want string }{
 		{"recovery", "", "file", "..................... .......... .............x!"},
-		{"commit", "", "kitchen", "cooked [#17] [#21] [#12 missing]!"},
+		{"commit", "", "kitchen", "cooked [#17] [#21] [#12 missing]! [#14 missing]!"},
 		{"dead-letter", "", "broker",
 			"topic orders [#17] [#12]! [#14] [#21] committed 4 topic orders-dlt [#12 missing]!"},
 		{"parallel", "", "kitchen", "cooking cooked [#12] [#14] [#21] [#17 missing]!"},
 		{"outbox", "", "broker", "topic orders [#12] [#14] [#17 missing]!"},
-		{"payment", "pass", "bank", "charged [#17 missing]!"},
-		{"points", "pass", "database", `table points "gold"=missing!`},
+		{"payment", "pass", "bank", "charged [#17 missing]! [#12 missing]! [#14 missing]!"},
+		{"points", "pass", "database", `table points "gold"=missing! "blue"=missing!`},
 		{"outbox", "producer.send('orders', shop.receive())", "database", "table orders 17=missing!"},
 	} {
 		lv := level.Find(c.level)

@@ -21,6 +21,8 @@
 package level
 
 import (
+	"slices"
+
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/workshop/world"
 )
@@ -127,6 +129,9 @@ type Problem struct {
 	Headline string
 	Detail   string // may be ""
 
+	// MoreDamage has the headlines of the run's other lost or doubled work.
+	MoreDamage []string
+
 	// Subjects are what the page marks in the picture and the history: a world.Order, world.Batch,
 	// world.Extent or world.Commit, a customer's name, or a type of world/subjects.go.
 	Subjects []any
@@ -137,6 +142,7 @@ type Problem struct {
 }
 
 // Check returns the first of a run's most severe problems. Its Severity is None if there is none.
+// From Unmet up, its Subjects include those of the others, such as a second lost order.
 func (l *Level) Check(r *world.Run) Problem {
 	c := checker{Run: r, orders: r.Setup.Orders}
 	l.check(&c)
@@ -153,8 +159,22 @@ type checker struct {
 }
 
 func (c *checker) report(severity Severity, headline, detail string, subjects ...any) {
-	if severity > c.worst.Severity {
-		c.worst = Problem{Severity: severity, Headline: headline, Detail: detail, Subjects: subjects}
+	worst := &c.worst
+	if severity > worst.Severity {
+		*worst = Problem{Severity: severity, Headline: headline, Detail: detail, Subjects: subjects}
+		return
+	}
+	if severity < max(worst.Severity, Unmet) {
+		return
+	}
+	for _, subject := range subjects {
+		if !slices.Contains(worst.Subjects, subject) {
+			worst.Subjects = append(worst.Subjects, subject)
+		}
+	}
+	isNew := headline != worst.Headline && !slices.Contains(worst.MoreDamage, headline)
+	if severity == Damage && isNew {
+		worst.MoreDamage = append(worst.MoreDamage, headline)
 	}
 }
 
