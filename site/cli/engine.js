@@ -11,7 +11,7 @@ import { ProgressLine } from "./progress-line.js";
 
 /**
  * Returns an engine that compiles the module at its first call.
- * @returns {Caller}
+ * @returns {Caller & { stop: () => void }}
  */
 export function startEngine() {
   /** @type {Runtime | undefined} */
@@ -24,6 +24,10 @@ export function startEngine() {
       const answer = await runtime.call(method, args, { monitor: line.show.bind(line) })
         .finally(() => line.erase());
       return { ...answer, elapsedMs: performance.now() - start };
+    },
+    /** Cancels the timer with which Go's runtime frees memory, which would keep Node running. */
+    stop() {
+      runtime?.stop();
     },
   };
 }

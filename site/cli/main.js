@@ -20,21 +20,23 @@ A demo runs in memory, or with --dir PATH writes its segments there, as klog doe
 `;
 const COMMANDS = ["play", "check", "copy", "render", ...DEMO_COMMANDS];
 
+const engine = startEngine();
+
 /**
  * @param {string[]} words
  * @returns {Promise<number>} the exit status
  */
 async function main([command, ...rest]) {
-  if (command && DEMO_COMMANDS.includes(command)) return demo(startEngine(), [command, ...rest]);
+  if (command && DEMO_COMMANDS.includes(command)) return demo(engine, [command, ...rest]);
   switch (command) {
     case "play":
-      return play(startEngine(), rest);
+      return play(engine, rest);
     case "check":
-      return check(startEngine(), rest);
+      return check(engine, rest);
     case "copy":
       return copy(rest);
     case "render":
-      return render(startEngine(), rest);
+      return render(engine, rest);
     case "version": case "--version":
       process.stdout.write(`kaen-log ${__KLOG_FILES__.version}\n`);
       return 0;
@@ -59,4 +61,4 @@ main(process.argv.slice(2)).then((status) => {
 }, (error) => {
   process.stderr.write(`kaen-log: ${error.message}\n`);
   process.exitCode = 1;
-});
+}).finally(() => engine.stop());

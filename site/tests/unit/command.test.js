@@ -34,6 +34,24 @@ test("play prints what klog play prints, with its exit statuses", () => {
   assert.equal(kaenLog(folder, "play b.klog").status, 2);
 });
 
+test("a timer of Go's runtime does not keep the command running", () => {
+  // Go leaves such a timer only after some long runs, so this sets one in its name at the end.
+  const leaveTimer = `const { instantiate } = WebAssembly;
+    WebAssembly.instantiate = (module, imports) => {
+      process.stderr.write = () => {
+        const { setTimeout } = globalThis;
+        globalThis.setTimeout = () => setTimeout(() => console.log("fired"));
+        imports.gojs["runtime.scheduleTimeoutEvent"](0);
+        console.log("set");
+      };
+      return instantiate(module, imports);
+    };`;
+  const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(leaveTimer)}`;
+  const { status, stdout } = runCommand(["play", "-"],
+    { input: "", env: { ...process.env, NODE_OPTIONS } });
+  assert.deepEqual([status, stdout], [0, "set\n"]);
+});
+
 ciTest("play has klog's other formats, and takes a goal", () => {
   const play = (flags) => kaenLog(makeFolder(), `play - ${flags}`, "send tea").stdout;
   const { ok, story, goal } = JSON.parse(play("--format json --story --goal roll"));
