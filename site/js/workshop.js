@@ -105,7 +105,8 @@ export function enableWorkshop(host, { name, root: site, session, progress, down
   followLink();
   keepPlaceInDebrief(host, (link) => workshop.revealInDebrief(link));
   render(root, workshop.render());
-  onceInView(find(root, ".player-stage"), () => workshop.playOpening());
+  const opening = root.querySelector(".player-stage");
+  if (opening) onceInView(opening, () => workshop.playOpening());
   if (!downloadHint()) void workshop.preload();
 
   host.addEventListener("klog-result", (/** @type {any} */ { detail }) => {

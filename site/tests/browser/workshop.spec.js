@@ -227,6 +227,20 @@ test("a saved program that a stricter judge breaks is kept, and its level stays 
     await expect(page.locator(".levels a.is-solved")).toHaveCount(1);
   });
 
+test("a level that opens on another program shows no run of the starting one",
+  async ({ page, site }) => {
+    const { button, editor, expectVerdict, judge, rows, t, verdict } =
+      await openLevel(page, site.url + PRODUCE);
+    await judge(solutionOf("produce"), "holds");
+    await page.reload();
+    await expect(verdict.getByRole("heading").first()).toHaveText(t("workshop.ready"));
+    await editor.press("Enter");
+    await expectVerdict("opening");
+    await expect(rows).toHaveCount(0);
+    await button("workshop.judge").click();
+    await expectVerdict("holds");
+  });
+
 test("the solution follows two hints, and loses no program", async ({ page, site }) => {
   const { button, editor, t } = await openLevel(page, site.url + PRODUCE);
   await editor.fill("# mine\n");

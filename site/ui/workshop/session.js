@@ -8,7 +8,10 @@ import { errorText } from "../error-text.js";
 /** @import { Judge } from "./judge.js" */
 /** @import { Level, Progress, Verdict } from "./types.js" */
 
-/** @typedef {Partial<Verdict> & { source: string }} Shown without a report, it is the opening */
+/**
+ * Without a report it is the opening, which has a run only for the starting program.
+ * @typedef {Partial<Verdict> & { source: string }} Shown
+ */
 
 /** The engine's errors that say that no worker can start. */
 const NO_WORKER = ["worker-forbidden", "worker-failed"];
@@ -67,6 +70,14 @@ export class WorkshopSession {
   /** Says what the host must allow; "" unless a worker has failed to start. */
   get noWorkerNotice() {
     return this.#noWorkerNotice;
+  }
+
+  /**
+   * Drops the opening's run if the page opens on another program, which it says nothing about.
+   * @param {string} source
+   */
+  openOn(source) {
+    if (!this.#shown.report && source !== this.#level.program) this.#shown = { source };
   }
 
   /** Starts the engine, and runs no program. A press tries again after any error. */

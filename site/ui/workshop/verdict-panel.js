@@ -135,11 +135,12 @@ export class VerdictPanel {
     const isSurviving = survival && this.#run === survival;
     const details = isSurviving ? [survivalText(t, survival)]
       : report?.details ?? [t("workshop.opening.detail")];
+    const opening = t(this.#run ? "workshop.opening" : "workshop.ready");
     const isRejected = report?.verdict === "fails" || report?.verdict === "invalid";
     return [
       h("div", { class: controller.isBusy && "is-covered", role: "status" },
         h("h2", null, report && icon(VERDICT_ICONS[report.verdict], 20),
-          h("span", null, report?.headline ?? t("workshop.opening"))),
+          h("span", null, report?.headline ?? opening)),
         h("p", null, details.join("\n")),
         isRejected && source === held && h("p", { class: "stricter" }, t("workshop.stricter")),
         isStale && h("p", { class: "stale-note" }, t("workshop.stale"))),

@@ -64,6 +64,7 @@ export class Workshop {
       { ...SAVED_AS, published: [level.program, level.solution] });
     this.#draft = new Draft(level, this.#work);
     this.#session = new WorkshopSession(t, level, judge, update);
+    this.#session.openOn(this.#draft.text);
     this.#editor = new ProgramEditor(t, host, {
       onInput: (text) => this.#edit(() => this.#draft.type(text)),
       onSubmit: () => void this.#judge(),
@@ -117,6 +118,7 @@ export class Workshop {
     if (linked === undefined) return;
     this.#isLinkBroken = linked === null;
     this.#draft.showLinked(linked);
+    this.#session.openOn(this.#draft.text);
     this.#context.update();
   }
 
@@ -158,7 +160,8 @@ export class Workshop {
   }
 
   get #isStale() {
-    return this.#session.shown.source !== this.#draft.text;
+    const { source, report, run } = this.#session.shown;
+    return !!(report ?? run) && source !== this.#draft.text;
   }
 
   get #alert() {
