@@ -104,6 +104,18 @@ func TestRowsAreMatchedWithTheReleasesByName(t *testing.T) {
 	}
 }
 
+func TestAGoalMayBeARatioToTheRelease(t *testing.T) {
+	for ms, want := range map[float64]string{8: onTarget, 9: goalOpen, 12: regression} {
+		rows, _ := withRelease([]string{"ours", "theirs"}, func(built string) ([]row, error) {
+			values := map[string][]float64{"ours": {ms}, "theirs": {10}}
+			return []row{{What: "a press", Unit: "ms", GoalRatio: 0.8, Values: values[built]}}, nil
+		})
+		if goal, _ := rows[0].goal(); goal != "8 ms, 0.8× "+releaseName() || rows[0].verdict() != want {
+			t.Errorf("%v ms: the goal is %q, and the verdict %q", ms, goal, rows[0].verdict())
+		}
+	}
+}
+
 func TestEachSourceHasItsOwnWorstLevel(t *testing.T) {
 	levels := []costs{
 		{ms: [][]float64{{1}, {2}}}, {ms: [][]float64{{5}, {3}}}, {ms: [][]float64{{4}, {9}}},

@@ -7,10 +7,18 @@ import (
 	"slices"
 )
 
-const lastRelease = "7dfdc0d0"
+const lastRelease, lastVersion = "7dfdc0d0", "1.1.0"
 
 // release is the commit that this tree is compared with. The flag -against changes it.
 var release = lastRelease
+
+// releaseName names that commit for a reader of the manual.
+func releaseName() string {
+	if release == lastRelease {
+		return "release " + lastVersion
+	}
+	return release
+}
 
 // unpackRelease adds the release to the sources, if the clone has it.
 func (b *bench) unpackRelease() error {

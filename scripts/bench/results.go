@@ -23,6 +23,9 @@ type row struct {
 	// Goal is the upper limit of the median, or 0. Without one, the only target is the tolerance.
 	Goal float64
 
+	// GoalRatio, unless it is 0, sets Goal to that many times the release's median.
+	GoalRatio float64
+
 	Baseline *baseline
 }
 
@@ -62,10 +65,14 @@ func ratioText(each []float64) string {
 
 // goal describes the row's goal, and reports whether it is met. The text is "" if there is none.
 func (r row) goal() (text string, isMet bool) {
-	if r.Goal > 0 {
-		return r.quantity(r.Goal), median(r.Values) <= r.Goal
+	if r.Goal == 0 {
+		return "", false
 	}
-	return "", false
+	text = r.quantity(r.Goal)
+	if r.GoalRatio > 0 {
+		text += ", " + number(r.GoalRatio) + "× " + releaseName()
+	}
+	return text, median(r.Values) <= r.Goal
 }
 
 // hasRegressed reports whether the row is worse than the last release by more than the tolerance.

@@ -44,12 +44,15 @@ func withRelease(built []string, measure func(built string) ([]row, error)) ([]r
 	}
 	for i, r := range rows {
 		rows[i].Released = values[r.name()]
+		if r.GoalRatio > 0 && rows[i].Released != nil {
+			rows[i].Goal = r.GoalRatio * median(rows[i].Released)
+		}
 	}
 	return rows, nil
 }
 
 // site measures the sources by turns, one measurement of bench-site.js at a time.
-func (b *bench) site() (all []row, _ error) {
+func (b *bench) site() ([]row, error) {
 	sites, err := b.buildSites()
 	if err != nil {
 		return nil, err
@@ -58,9 +61,16 @@ func (b *bench) site() (all []row, _ error) {
 	if err := b.node(&measurements, nil, "bench-site.js"); err != nil {
 		return nil, err
 	}
+	return b.byTurns("bench-site.js", "DIST", sites, measurements...)
+}
+
+// byTurns runs each measurement of a script in what was built from each source. The script finds
+// that in an environment variable.
+func (b *bench) byTurns(script, variable string, built []string,
+	measurements ...string) (all []row, _ error) {
 	for _, name := range measurements {
-		rows, err := withRelease(sites, func(site string) (rows []row, err error) {
-			err = b.node(&rows, []string{"DIST=" + site}, "bench-site.js", name)
+		rows, err := withRelease(built, func(dir string) (rows []row, err error) {
+			err = b.node(&rows, []string{variable + "=" + dir}, script, name)
 			return rows, err
 		})
 		if err != nil {
@@ -76,10 +86,7 @@ func (b *bench) edge() ([]row, error) {
 	if err != nil {
 		return nil, err
 	}
-	return withRelease(workers, func(worker string) (rows []row, err error) {
-		err = b.node(&rows, []string{"EDGE=" + worker}, "bench-edge.js")
-		return rows, err
-	})
+	return b.byTurns("bench-edge.js", "EDGE", workers, "demo", "slowest")
 }
 
 // sizes asks the site builder of each source, which has the files and their goals.

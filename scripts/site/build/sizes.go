@@ -29,7 +29,7 @@ func Sizes(ctx context.Context, root string, stdout io.Writer) error {
 		what           string
 		size, targetKB int64 // 0 for no target
 	}{
-		{"the chapters' engine, without HTTP compression", int64(engine), 2210},
+		{"the chapters' engine, without HTTP compression", int64(engine), 2200},
 		{"an element's entry script, gzip", archive.GzipSize(b.out[embedDir+elementScript]), 23},
 		{"what an author publishes", int64(copied), 10_000},
 		{"the saved course", max(courseBytes(b.out, "th"), courseBytes(b.out, "en")), 9200},

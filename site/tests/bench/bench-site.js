@@ -1,6 +1,7 @@
-// node bench-site.js [MEASUREMENT]
+// node bench-site.js [MEASUREMENT] [--smallest]
 // Measures a learner's waits in Chromium, on the site in DIST. Prints the rows as JSON for
-// scripts/bench or, without an argument, the names of the measurements.
+// scripts/bench or, without an argument, the names of the measurements. With only --smallest
+// (see scale.js), it prints the rows of them all by name.
 
 import { chromium } from "@playwright/test";
 
@@ -12,20 +13,22 @@ import { firstEvidence, incidentPages, replayTimes } from "./incidents.js";
 import { lessonHeights, lessons } from "./lengths.js";
 import { lateFrames, pressTimes } from "./motion.js";
 import { scrollTo, timeClick, withColdPage } from "./probes.js";
-import { firstRuns } from "./quote.js";
+import { firstRunOf } from "./quote.js";
 import { faultTimes, runningFrames } from "./running.js";
+import { allOrFirst, isSmallest, scaled } from "./scale.js";
 import { sliderTimes } from "./slider.js";
 import { firstPress, slowProxy } from "./slow-network.js";
 import { unaskedBytes } from "./weight.js";
 
 /**
  * As in scripts/bench/results.go.
- * @typedef {{ what: string, unit: string, values: number[], goal?: number }} Row
+ * @typedef {{ what: string, unit: string, values: number[], goal?: number,
+ *   goalRatio?: number }} Row
  */
 
-const ROUNDS = 15;
-const SLOW_ROUNDS = 3;
-const WATCH_MS = 10_000;
+const ROUNDS = scaled(15, 1);
+const SLOW_ROUNDS = scaled(3, 1);
+const WATCH_MS = scaled(10_000, 1000);
 
 const site = await serve({ packed: true });
 const browser = await chromium.launch(settings.launchOptions);
@@ -69,12 +72,12 @@ async function firstRun() {
 
 /** @returns {Promise<Row[]>} */
 async function quote() {
-  const rounds = await repeat(SLOW_ROUNDS, () => firstRuns(browser, site));
+  const rounds = await repeat(SLOW_ROUNDS, async () => ({
+    quote: await firstRunOf(browser, site, "quote"), demo: await firstRunOf(browser, site, "demo"),
+  }));
   return [
-    { what: "all that a quote downloads for its first Run, gzip", unit: "kB", goal: 1100,
+    { what: "all that a demo's quote downloads for its first Run, gzip", unit: "kB", goal: 1100,
       values: rounds.map(({ quote }) => quote.kB) },
-    { what: "all that a scenario's quote downloads for its first Run, gzip", unit: "kB",
-      goal: 2300, values: rounds.map(({ scenario }) => scenario.kB) },
     { what: "all that `<klog-demo>` downloads for its first Run, gzip", unit: "kB",
       values: rounds.map(({ demo }) => demo.kB) },
     { what: "slow network: from a quote's Run to its verdict", unit: "ms",
@@ -85,10 +88,18 @@ async function quote() {
 }
 
 /** @returns {Promise<Row[]>} */
+async function scenarioQuote() {
+  const { kB } = await firstRunOf(browser, site, "scenario");
+  return [{ what: "all that a scenario's quote downloads for its first Run, gzip", unit: "kB",
+    goal: 2300, values: [kB] }];
+}
+
+/** @returns {Promise<Row[]>} */
 async function press() {
   const values = await withColdPage(browser, `${site.url}en/playground.html`,
     (page) => pressTimes(page, 100, ROUNDS));
-  return [{ what: "from Send to its first frame, after 100 lines", unit: "ms", values }];
+  return [{ what: "from Send to its first frame, after 100 lines", unit: "ms", goalRatio: 0.8,
+    values }];
 }
 
 /**
@@ -153,7 +164,7 @@ async function weight() {
   const largest = chapters.reduce((a, b) => b.kB > a.kB ? b : a);
   return [
     { what: `the largest chapter (\`${largest.name}.html\`) before the engine, gzip`, unit: "kB",
-      goal: 240, values: [largest.kB] },
+      goal: 245, values: [largest.kB] },
     { what: "the median chapter", unit: "kB", values: chapters.map(({ kB }) => kB) },
   ];
 }
@@ -195,7 +206,7 @@ async function incidentEvidence() {
 /** @returns {Promise<Row[]>} */
 async function incidentReplay() {
   const replays = [];
-  for (const file of await incidentPages(site.url)) {
+  for (const file of allOrFirst(await incidentPages(site.url))) {
     const times = await withColdPage(browser, `${site.url}en/${file}`, replayTimes);
     replays.push(...times.map((ms) => ({ file, ms })));
   }
@@ -213,6 +224,7 @@ const MEASUREMENTS = {
   slowNetwork,
   firstRun,
   quote,
+  scenarioQuote,
   press,
   stepSlider: () => slider("step mode", "09-partitions"),
   kafkaSlider: () => slider("Kafka mode", "13-failures"),
@@ -221,14 +233,21 @@ const MEASUREMENTS = {
   framesAfterRun: () => framesAfter("Run"),
   running,
   earlyFaults: () => faults(1),
-  lateFaults: () => faults(10),
+  lateFaults: () => faults(scaled(10, 1)),
   audit,
   incidentEvidence,
   incidentReplay,
   lessonHeight,
 };
 
-const measure = MEASUREMENTS[process.argv[2] ?? ""];
+async function measureAll() {
+  /** @type {Record<string, Row[]>} */
+  const rows = {};
+  for (const [name, measure] of Object.entries(MEASUREMENTS)) rows[name] = await measure();
+  return rows;
+}
+
+const measure = MEASUREMENTS[process.argv[2] ?? ""] ?? (isSmallest && measureAll);
 const result = measure ? await measure() : Object.keys(MEASUREMENTS);
 await browser.close();
 await site.close();

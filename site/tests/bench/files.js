@@ -1,8 +1,10 @@
 // How long the Files tab takes to say what recovery would keep.
 
+import { scaled } from "./scale.js";
+
 /** @import { Page } from "@playwright/test" */
 
-const MOVES = 20;
+const MOVES = scaled(20, 1);
 
 /**
  * Opens the first demo's files, and flips bytes and moves the slider in turn. Each change is timed

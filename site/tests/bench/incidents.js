@@ -1,6 +1,7 @@
 // Measurements of the incidents of On call.
 
 import { text } from "../support/messages.js";
+import { allOrFirst } from "./scale.js";
 
 /** @import { Browser, Locator, Page } from "@playwright/test" */
 
@@ -49,10 +50,10 @@ export async function replayTimes(page) {
   const testFix = button("incident.test");
   await testFix.waitFor();
   const times = [];
-  for (const change of await page.locator(".changes select").all()) {
+  for (const change of allOrFirst(await page.locator(".changes select").all())) {
     const { current, values } = await change.evaluate((/** @type {HTMLSelectElement} */ menu) =>
       ({ current: menu.value, values: [...menu.options].map(({ value }) => value) }));
-    for (const value of values.filter((each) => each !== current)) {
+    for (const value of allOrFirst(values.filter((each) => each !== current))) {
       // A plain string would also match an option's label, and some labels are small numbers.
       await change.selectOption({ value });
       const { ms, isSolved } = await timeReplay(testFix);

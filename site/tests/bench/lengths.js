@@ -2,12 +2,14 @@
 
 import { readFileSync } from "node:fs";
 
+import { allOrFirst } from "./scale.js";
+
 /** @import { Browser } from "@playwright/test" */
 
 const PAGES = new URL("../../content/pages.json", import.meta.url);
 /** @type {string[]} */
-export const lessons = JSON.parse(readFileSync(PAGES, "utf8"))
-  .flatMap((/** @type {{ lessons?: string[] }} */ entry) => entry.lessons ?? []);
+export const lessons = allOrFirst(JSON.parse(readFileSync(PAGES, "utf8"))
+  .flatMap((/** @type {{ lessons?: string[] }} */ entry) => entry.lessons ?? []));
 
 /**
  * Returns the height of each Thai lesson, once its players are drawn.

@@ -19,7 +19,7 @@ const MARKUP = {
  * @param {Site} site
  * @param {keyof typeof MARKUP} kind
  */
-async function firstRun(browser, site, kind) {
+export async function firstRunOf(browser, site, kind) {
   const path = `lesson/${kind}.html`;
   put(site, path, pageOf({ tags: MARKUP[kind], lang: "th" }));
   const proxy = await slowProxy(site.url);
@@ -27,15 +27,4 @@ async function firstRun(browser, site, kind) {
     (page) => timeClick(page.locator("[part=run]")));
   proxy.close();
   return { ms, kB: proxy.sentBytes() / 1000 };
-}
-
-/**
- * @param {Browser} browser
- * @param {Site} site
- */
-export async function firstRuns(browser, site) {
-  const quote = await firstRun(browser, site, "quote");
-  const scenario = await firstRun(browser, site, "scenario");
-  const demo = await firstRun(browser, site, "demo");
-  return { quote, scenario, demo };
 }

@@ -2,13 +2,15 @@
 
 import { connect, createServer } from "node:net";
 
+import { scaled } from "./scale.js";
+
 /** @import { AddressInfo, Socket } from "node:net" */
 /** @import { Browser } from "@playwright/test" */
 
-const BYTES_PER_MS = 1.6e6 / 8 / 1000;
-const ROUND_TRIP_MS = 150;
+const BYTES_PER_MS = scaled(1.6e6, 1e9) / 8 / 1000;
+const ROUND_TRIP_MS = scaled(150, 0);
 /** A connection gets the line for this many bytes at a time. */
-const SLICE = 4096;
+const SLICE = scaled(4096, 1 << 20);
 
 /** @param {number} time on the clock of performance.now */
 const until = (time) => new Promise((resolve) => setTimeout(resolve, time - performance.now()));
