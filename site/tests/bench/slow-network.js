@@ -13,7 +13,8 @@ const ROUND_TRIP_MS = scaled(150, 0);
 const SLICE = scaled(4096, 1 << 20);
 
 /** @param {number} time on the clock of performance.now */
-const until = (time) => new Promise((resolve) => setTimeout(resolve, time - performance.now()));
+const until = (time) =>
+  new Promise((resolve) => setTimeout(resolve, Math.max(time - performance.now(), 0)));
 
 /**
  * Starts a TCP proxy whose connections share one slow line. It also slows down a worker's requests,
