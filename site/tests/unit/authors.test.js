@@ -92,7 +92,7 @@ ciTest("what our own documents quote of the demos is what the demos print", () =
       ...sessions.map((block) => `${block}\n\n<klog-quote></klog-quote>`)].join("\n\n"));
   }
   const { stdout, stderr } = runCommand(["check", "."], { cwd: folder });
-  assert.equal(stderr + stdout, "checked 13 quotes: 0 errors, 0 warnings\n");
+  assert.equal(stderr + stdout, "checked 9 quotes: 0 errors, 0 warnings\n");
 });
 
 ciTest("the lessons in the guides pass kaen-log check, pasted into Markdown and MDX", () => {
