@@ -66,7 +66,12 @@ if (recording) {
       const { element, script } = await openPlace({ page, site },
         { path: `en/${name}`, selector: "klog-playground[solution] >> nth=0" });
       await element.evaluate((host) => Object.assign(host, { views: "script" }).run());
-      await script.fill(await element.getAttribute("solution"));
+      const solution = await element.getAttribute("solution");
+      // An exercise about one batch edits the records of its only command, and has no script.
+      const records = element.getByRole("textbox", { name: "Records", exact: true });
+      await script.or(records).first().waitFor();
+      if (await script.count() > 0) await script.fill(solution);
+      else await records.fill(solution.replace(/^send /, ""));
       await expect(element).toHaveJSProperty("state", "solved");
     });
   });
