@@ -53,6 +53,7 @@ test("what each release stored survives a save, and a load under another path", 
       const isOfAuthor = key.includes("/lesson/") || key.includes("/embed.html ");
       if (isOfAuthor) assert.equal(moved, undefined, "an author's page stays out");
       else if (key === "kaen-log learner /") assert.equal(moved, undefined, "a name is no work");
+      else if (key.endsWith(" mode")) assert.equal(moved, undefined, "1.1.0 would refuse the file");
       else if (key !== "kaen-log /") assert.equal(moved, text, `${name}: ${key}`);
       else assert.deepEqual(JSON.parse(moved), { ...addedSince, ...JSON.parse(text) });
     }
