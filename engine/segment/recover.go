@@ -156,7 +156,7 @@ func (l *Log) resumeAt(kept mark, s *segment, idx *indexes) error {
 //
 // That is usually the batch that failed. But no CRC covers a base offset. If damage has raised one,
 // that batch passes, and only leaves a gap before it. The batch after it then fails, because its
-// offsets lie inside the gap. In that case the damage is in the earlier batch.
+// offsets now seem too low. In that case the damage is in the earlier batch.
 func (r Report) damagePos(stoppedAt batch.Batch) int64 {
 	if len(r.Gaps) > 0 && errors.Is(r.Reason, ErrOffsetOrder) && stoppedAt != nil {
 		if gap := r.Gaps[len(r.Gaps)-1]; stoppedAt.BaseOffset() > gap.First {
