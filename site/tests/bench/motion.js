@@ -54,7 +54,8 @@ export async function pressTimes(page, lines, count) {
 /** @typedef {{ ms: number, changesStage: boolean }} Frame */
 
 /**
- * Runs in the page, until the story pauses or the time is up.
+ * Runs in the page, until the story pauses or the time is up. The time is not up before the stage
+ * has changed, since a short watch on a busy machine might see only a pause for reading.
  * @type {(pause: Element, limitMs: number) => Promise<Frame[]>}
  */
 async function watchFrames(pause, limitMs) {
@@ -69,9 +70,11 @@ async function watchFrames(pause, limitMs) {
   const frames = [];
   const start = await new Promise(requestAnimationFrame);
   let now = start;
-  while (pause.textContent === "Pause" && now - start <= limitMs) {
+  let hasMoved = false;
+  while (pause.textContent === "Pause" && (now - start <= limitMs || !hasMoved)) {
     // The player asked for this frame first, so it has drawn by now.
     const hasDrawn = changesStage;
+    hasMoved ||= hasDrawn;
     changesStage = false;
     const next = await new Promise(requestAnimationFrame);
     frames.push({ ms: next - now, changesStage: hasDrawn });

@@ -108,16 +108,16 @@ test("a pinned player never covers what has the focus", async ({ page, site }) =
 test("the focus stays in sight when its column grows taller than the window",
   async ({ page, site }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
-    await page.goto(`${site.url}en/recovery.html`);
+    await page.goto(`${site.url}en/07-idem.html`);
     await unfold(page);
-    const side = page.locator(".fold:has(#where-it-ends) .exhibits");
+    const side = page.locator(".fold:has(#exact) .exhibits");
     const code = side.getByRole("group");
     await page.keyboard.press("Tab");
     await expect(page.getByRole("link", { name: "Skip to content" })).toBeInViewport();
     await code.scrollIntoViewIfNeeded();
     await code.focus();
     await expect(code).toBeInViewport();
-    await page.locator("#where-it-ends").evaluate((heading) =>
+    await page.locator("#exact").evaluate((heading) =>
       window.scrollBy(0, heading.getBoundingClientRect().top + 150));
     await expect(code).toBeInViewport();
     await side.evaluate((grows) => grows.append("a long output ".repeat(130)));
