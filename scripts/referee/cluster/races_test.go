@@ -16,6 +16,14 @@ type outcome struct {
 
 var otherOutcomes = []outcome{
 	{
+		"client-resend-after-timeout", lateRequestTimeout,
+		map[string]string{"14 expect error=NONE": "PENDING", "14 expect base-offset=2": "-1"},
+	},
+	{
+		"course/delivery-timeout", lateRequestTimeout,
+		map[string]string{"16 expect error=NONE": "PENDING"},
+	},
+	{
 		"coordinator-power-cut", "sync asks the silent broker for its coordinator, and waits again",
 		map[string]string{
 			"28 expect processed-count=28..33": "8..9",
@@ -35,6 +43,10 @@ var otherOutcomes = []outcome{
 		map[string]string{"18 expect assigned-count=0": "1"},
 	},
 	{
+		"outage-leader-cut-off", "the retry leaves before new metadata comes, and waits for the heal",
+		map[string]string{"16 expect slowest-ack=5s..12s": "8s..9s"},
+	},
+	{
 		"protocol-join-and-leave", "by the random member ids, bob gets partition 2 instead of 5",
 		map[string]string{
 			"40 read --group uniforms --topic orders --partition 2 handled-count": "44..45",
@@ -45,6 +57,11 @@ var otherOutcomes = []outcome{
 	{stalledWithNewProtocol, "kitchen2 never has partition 1", stalledPartition(1, "0s..12s")},
 	{stalledWithNewProtocol, "kitchen2 never has partition 2", stalledPartition(2, "0s..12s")},
 }
+
+// An idle Java producer sleeps for request.timeout.ms, and then expires only a request that is
+// older than that (NetworkClient.poll, InFlightRequests.hasExpiredRequest). If it wakes in the
+// deadline's own millisecond, it sleeps again, here until delivery.timeout.ms.
+const lateRequestTimeout = "the record expires without a retry, so the next send gets the delay"
 
 // Both kitchens start together, and the first to join keeps two partitions. A partition of the
 // killed kitchen2 waits for its session of 45 s, which began up to 5 s before the kill. Any other
