@@ -58,10 +58,11 @@ var otherOutcomes = []outcome{
 	{stalledWithNewProtocol, "kitchen2 never has partition 2", stalledPartition(2, "0s..12s")},
 }
 
-// An idle Java producer sleeps for request.timeout.ms, and then expires only a request that is
-// older than that (NetworkClient.poll, InFlightRequests.hasExpiredRequest). If it wakes in the
-// deadline's own millisecond, it sleeps again, here until delivery.timeout.ms.
-const lateRequestTimeout = "the record expires without a retry, so the next send gets the delay"
+// An idle Java producer sleeps for request.timeout.ms, and a request times out only if it is then
+// older than that (NetworkClient.poll, InFlightRequests.hasExpiredRequest). If the producer wakes
+// in the deadline's own millisecond, it sleeps again, here until delivery.timeout.ms. These scripts
+// delay two requests, and mean the second to be the retry.
+const lateRequestTimeout = "the record expires without a retry, so the fault delays the next send"
 
 // Both kitchens start together, and the first to join keeps two partitions. A partition of the
 // killed kitchen2 waits for its session of 45 s, which began up to 5 s before the kill. Any other
