@@ -56,6 +56,7 @@ var otherOutcomes = []outcome{
 	{stalledWithNewProtocol, "kitchen2 gets partition 0 too", stalledPartition(0, "40s..57s")},
 	{stalledWithNewProtocol, "kitchen2 never has partition 1", stalledPartition(1, "0s..12s")},
 	{stalledWithNewProtocol, "kitchen2 never has partition 2", stalledPartition(2, "0s..12s")},
+	{stalledWithNewProtocol, "kitchen1 takes over partition 2", stalledPartition(2, "39s..41s")},
 }
 
 // An idle Java producer sleeps for request.timeout.ms, and a request times out only if it is then
@@ -67,6 +68,10 @@ const lateRequestTimeout = "the record expires without a retry, so the fault del
 // Both kitchens start together, and the first to join keeps two partitions. A partition of the
 // killed kitchen2 waits for its session of 45 s, which began up to 5 s before the kill. Any other
 // waits for a restart and two heartbeats.
+//
+// The random member ids decide who takes over partition 2 after the first kill. If kitchen1 does,
+// only that kill stalls it: its record of 15.7 s waits for kitchen1's first heartbeat after 55 s.
+// On our engine, the second kill stalls it again, and it then waits for partition 1's backlog too.
 const stalledWithNewProtocol = "course/on-call-stalled-kitchens-group.protocol-consumer"
 
 func stalledPartition(index int, latency string) map[string]string {
