@@ -14,7 +14,7 @@ BINDIR = $(DESTDIR)$(patsubst ~%,$(HOME)%,$(PREFIX))/bin
 # The site builder, the test runner and the fast tests take longer to compile than to run, so only
 # the compressor is fully optimised. They use the same flags, because each set of flags has its own
 # entries in Go's build cache. The flags reach nothing that is shipped.
-QUICK_FLAGS = -ldflags=-w '-gcflags=all=-l -dwarf=false' -gcflags=kaenlog/scripts/site/archive/...=
+QUICK_FLAGS = -ldflags=-w '-gcflags=all=-l -dwarf=false' -gcflags=kaenlog/scripts/site/pack/archive/...=
 
 .PHONY: help serve build browsers dist edge edge-dev install package quick test test-all test-kafka test-cluster test-groups test-transactions lint bench fuzz fmt clean
 .DEFAULT_GOAL := help

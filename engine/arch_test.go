@@ -24,19 +24,19 @@ import (
 // layers lists the engine's packages from the top down. A package may import those in the lines
 // below its own. A package that is not here has no place yet.
 var layers = []string{
-	"audit workshop",
-	"cli democli",
-	"internal/cliargs internal/demojson",
-	"internal/workshop",
-	"internal/workshop/level internal/workshop/picture",
-	"internal/workshop/world",
-	"internal/workshop/program",
-	"internal/audit/judge",
-	"internal/audit/search",
-	"internal/audit/settings",
-	"internal/audit/scan",
-	"internal/experiment",
-	"internal/experiment/cut internal/experiment/resend",
+	"tool/audit tool/workshop",
+	"tool/cli tool/democli",
+	"tool/internal/cliargs tool/internal/demojson",
+	"tool/workshop/internal/judge",
+	"tool/workshop/internal/level tool/workshop/internal/picture",
+	"tool/workshop/internal/world",
+	"tool/workshop/internal/program",
+	"tool/audit/internal/judge",
+	"tool/audit/internal/search",
+	"tool/audit/internal/settings",
+	"tool/audit/internal/scan",
+	"tool/internal/experiment",
+	"tool/internal/experiment/cut tool/internal/experiment/resend",
 	"scenario demo demo/golden kafkaapi",
 	"internal/play/playground",
 	"internal/play/incident",
@@ -44,29 +44,29 @@ var layers = []string{
 	"internal/play/step internal/play/kafka",
 	"internal/play/client",
 	"internal/play/sim",
-	"internal/repair",
-	"inspect",
+	"tool/inspect/repair",
+	"tool/inspect",
 	"internal/server/broker",
 	"internal/view/transcript internal/view/kafkanote internal/play/control",
-	"internal/play/syntax",
+	"internal/syntax",
 	"internal/view/story internal/view/storytest",
 	"internal/view/report internal/view/evidence",
 	"internal/view/model",
-	"internal/event internal/play/assignor internal/play/isolation",
+	"internal/event internal/consumer/assignor internal/consumer/isolation",
 	"internal/server/member",
 	"internal/server/controller",
 	"internal/server/meta",
 	"internal/server/txn",
 	"internal/server/replica internal/server/delay internal/server/group",
-	"partition codec",
+	"partition batch/codec",
 	"internal/storage/txnindex",
 	"segment internal/storage/cleaner",
 	"internal/storage/resync internal/storage/atomicfile",
 	"internal/format/request internal/text/narration internal/fault",
-	"wire producer internal/format/kafkafmt layout internal/storage/logtest",
+	"wire producer internal/format/kafkafmt wire/layout internal/storage/logtest",
 	"batch vfs/vfstest internal/text/jsonenc internal/text/literal",
 	"vfs internal/text/option internal/text/repairhint",
-	"kerr trace crashfs internal/storage/oserr internal/text/textfmt internal/text/textfile",
+	"kerr trace vfs/crashfs internal/storage/oserr internal/text/textfmt internal/text/textfile",
 }
 
 func layerOf(pkg string) int {
@@ -93,10 +93,10 @@ var mayImport = map[string]struct {
 	"syscall": {[]string{"scripts/", "site/content/programs/", "engine/vfs",
 		"engine/internal/storage/oserr"},
 		"the engine runs on any file system; use vfs.FS"},
-	"syscall/js": {[]string{"wasm/bridge", "wasm/internal/lesson", "wasm/edge", "wasm/inspector",
+	"syscall/js": {[]string{"wasm/internal/bridge", "wasm/internal/lesson", "wasm/edge", "wasm/inspector",
 		"wasm/internal/demos", "wasm/internal/host", "wasm/internal/hostfs",
-		"scripts/site/toolchain/probe"},
-		"let wasm/bridge talk to JavaScript"},
+		"scripts/site/pack/toolchain/probe"},
+		"let wasm/internal/bridge talk to JavaScript"},
 	"math/rand": {[]string{"scripts/"},
 		"a run is the same every time: no random source"},
 	"math/rand/": {[]string{"scripts/"},
@@ -113,7 +113,7 @@ var mayImport = map[string]struct {
 	"kaenlog/scripts/": {[]string{"scripts/"}, "nothing that is shipped leans on scripts/"},
 }
 
-var hackpadEdges = []string{"engine/vfs", "engine/crashfs", "scripts/klog",
+var hackpadEdges = []string{"engine/vfs", "engine/vfs/crashfs", "scripts/klog",
 	"wasm/lesson", "wasm/edge", "wasm/internal/hostfs"}
 
 const hackpadFix = "its pitfalls are known in engine/vfs alone: use vfs.FS"
@@ -121,9 +121,9 @@ const hackpadFix = "its pitfalls are known in engine/vfs alone: use vfs.FS"
 // tooBig are packages that a wasm program may not link, and what to do instead.
 var tooBig = map[string]map[string]string{
 	"./wasm/lesson": {
-		"kaenlog/engine/codec": "pass a decoder in from a program that needs one",
+		"kaenlog/engine/batch/codec": "pass a decoder in from a program that needs one",
 
-		"kaenlog/engine/internal/audit/scan": "a chapter reads no settings files",
+		"kaenlog/engine/tool/audit/internal/scan": "a chapter reads no settings files",
 
 		"go.starlark.net/starlark": "the workshop's judge is in wasm/audit",
 
@@ -136,10 +136,10 @@ var tooBig = map[string]map[string]string{
 		"log/slog":      "return the error",
 	},
 	"./wasm/demos": {
-		"kaenlog/engine/cli":      "its tables are initialised even if unused: use engine/democli",
+		"kaenlog/engine/tool/cli": "its tables are initialised even if unused: use engine/tool/democli",
 		"kaenlog/engine/scenario": "a quote runs only demos",
 
-		"kaenlog/engine/internal/play/syntax": "its tables are initialised even if unused: " +
+		"kaenlog/engine/internal/syntax": "its tables are initialised even if unused: " +
 			"move what a view needs to text/literal or event",
 
 		"golang.org/x/text/encoding/unicode": "a demo reads no user's file",
@@ -269,11 +269,11 @@ var ruledOut = []struct{ from, to, why string }{
 		"it is a state machine: take an input, and return an Action for the driver"},
 	{"internal/view/ internal/event", simulation + " internal/play/run internal/server/broker",
 		"a view knows only events: put what it needs in one"},
-	{simulation + " internal/server/", "internal/view/ internal/play/syntax",
+	{simulation + " internal/server/", "internal/view/ internal/syntax",
 		"what acts knows no view and no script: emit an event"},
 	{simulation + " internal/event internal/view/model", "internal/text/",
 		"it builds no text: leave that to the transcript or the story"},
-	{"internal/server/", "inspect", "the broker needs no tool: pass a function in its Config"},
+	{"internal/server/", "tool/", "the broker needs no tool: pass a function in its Config"},
 }
 
 func TestNoImportThatTheDesignRulesOut(t *testing.T) {

@@ -18,7 +18,7 @@
 //
 // Tests with real clients cover only what the drivers share. klog serve is a single broker, and
 // sets broker.Config.AsKafka. Replication, elections, the lessons' simpler rules and the simulated
-// clients never run over TCP; scripts/referee compares scenarios with Kafka instead.
+// clients never run over TCP; scripts/check/referee compares scenarios with Kafka instead.
 //
 // meta holds topics, settings and who leads each partition. replica makes a partition a leader or a
 // follower. delay is the queue of waiting Produce and Fetch requests.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // The demos import these packages, but the linker drops their code as long as nothing can call it.

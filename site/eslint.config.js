@@ -51,14 +51,14 @@ export default [
       "prefer-const": "error",
     },
   },
-  // Imports point down: js, embed, ui, runtime.
+  // Imports point down: pages, embed, ui, runtime.
   ...["embed", "ui", "runtime"].map((layer, i, layers) => ({
     files: [`${layer}/**`],
-    rules: { "no-restricted-imports": ["error", { patterns: ["js", "sw", ...layers.slice(0, i)]
+    rules: { "no-restricted-imports": ["error", { patterns: ["pages", ...layers.slice(0, i)]
       .map((above) => `**/${above}/*`) }] },
   })),
   {
-    files: ["ui/**", "js/**", "embed/**"],
+    files: ["ui/**", "pages/**", "embed/**"],
     ignores: ["ui/saved/storage.js"],
     rules: { "no-restricted-globals": ["error", "localStorage"] },
   },

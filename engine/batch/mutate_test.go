@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func seeds(t testing.TB) [][]byte {

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/codec"
+	"kaenlog/engine/batch/codec"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
 )

@@ -10,7 +10,7 @@ import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // write puts a file below a file system, directories and all.

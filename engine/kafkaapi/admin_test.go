@@ -9,7 +9,7 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// Kafka's answers to these APIs are compared in scripts/referee/wire.
+// Kafka's answers to these APIs are compared in scripts/check/referee/wire.
 
 // adminRequests create, grow, truncate and delete the topic orders.
 func adminRequests() (*kmsg.CreateTopicsRequest, *kmsg.CreatePartitionsRequest,

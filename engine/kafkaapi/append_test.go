@@ -9,12 +9,12 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/codec"
+	"kaenlog/engine/batch/codec"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
 )
 
-// scripts/referee/wire compares the answers with Kafka's. These tests need a clock or a disk.
+// scripts/check/referee/wire compares the answers with Kafka's. These tests need a clock or a disk.
 
 // keyed returns a batch with a record for each key, which the producer has stamped at ms.
 func keyed(ms int64, keys ...string) []byte {

@@ -10,7 +10,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// scripts/referee/wire compares the consumer protocol's answers with Kafka's. These tests are of
+// scripts/check/referee/wire compares the consumer protocol's answers with Kafka's. These tests are of
 // what Kafka does not have: narration, warnings and limits.
 
 type consumerRequest = kmsg.ConsumerGroupHeartbeatRequest

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/codec"
+	"kaenlog/engine/batch/codec"
 )
 
 // encoders compresses for compaction and for compression.type. There are as few as there are

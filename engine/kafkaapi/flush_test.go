@@ -12,16 +12,16 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
-	"kaenlog/engine/inspect"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/inspect"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // configured returns a Config with these NAME=VALUE settings.

@@ -11,7 +11,7 @@ import (
 	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // alterRequest sets each NAME=VALUE, and deletes each NAME.

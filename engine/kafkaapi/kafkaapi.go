@@ -14,16 +14,16 @@ import (
 	"fmt"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/codec"
+	"kaenlog/engine/batch/codec"
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/format/request"
-	"kaenlog/engine/internal/repair"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/inspect/repair"
 	"kaenlog/engine/vfs"
 )
 

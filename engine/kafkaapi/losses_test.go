@@ -10,10 +10,10 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
 )
 

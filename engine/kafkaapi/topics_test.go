@@ -8,10 +8,10 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 const firstSegment = "00000000000000000000.log"

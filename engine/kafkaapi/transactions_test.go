@@ -13,7 +13,7 @@ import (
 	"kaenlog/engine/internal/storage/logtest"
 )
 
-// scripts/referee/wire compares the answers with Kafka's. These tests cover what it cannot:
+// scripts/check/referee/wire compares the answers with Kafka's. These tests cover what it cannot:
 // crashes, our own limits, the clock and narration.
 
 func underBothProtocols(t *testing.T, test func(*testing.T, txn.Version)) {

@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // aging is a partition whose clock and restarts a test controls. Its file system has no clock, so

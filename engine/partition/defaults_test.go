@@ -5,12 +5,12 @@ import (
 	"maps"
 	"testing"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // openWithDefaults opens a partition as the manual's example does. Its segments hold one batch.

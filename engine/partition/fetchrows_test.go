@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // copied returns a log that starts at the first of these ranges of offsets, with a batch for each.

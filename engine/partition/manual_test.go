@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/doctable"
+	"kaenlog/scripts/check/doctable"
 )
 
 // The manual shows the example as a program, so that a reader can save it and run it.

@@ -12,7 +12,7 @@ import (
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func smallAndIndexed(c *partition.Config) { c.SegmentBytes, c.IndexIntervalBytes = 1000, 100 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/codec"
+	"kaenlog/engine/batch/codec"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs/vfstest"

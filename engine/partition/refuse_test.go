@@ -11,7 +11,7 @@ import (
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // refusal is a row, or part of a row, of the table of what a produced batch is refused for.

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // smallBatches returns a partition with this many batches of one record, each with its own key.

@@ -13,14 +13,14 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/codec"
+	"kaenlog/engine/batch/codec"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // plant creates or replaces a file in the partition's directory.

@@ -8,7 +8,7 @@ import (
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func (b *broker) wantEnds(start, end int64) {

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/inspect"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/inspect"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
 )

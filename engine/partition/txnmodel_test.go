@@ -9,7 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/partition"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 var txnSeeds = flag.Int("txn.seeds", 24, "histories of TestRandomTransactions_CI in the full tier")

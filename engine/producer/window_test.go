@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/producer"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func ranges(t *testing.T, table *producer.Table, id int64) []string {

@@ -7,7 +7,7 @@ import (
 	"unicode/utf16"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 const clean = `config segment.bytes=256 fsync=off

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 type record struct {

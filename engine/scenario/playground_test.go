@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 type request = map[string]string

@@ -1,7 +1,7 @@
 package scenario
 
 import (
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/narration"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/run"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/transcript"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestCompactingThousandsOfSegmentsOverAndOverEndsAtALimit(t *testing.T) {

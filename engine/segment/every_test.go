@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/inspect"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/inspect"
 	"kaenlog/engine/vfs"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // Over the golden demo's own log, everything that can happen to it in one place: what the

@@ -13,7 +13,7 @@ import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // demoLogs gives the log that produce-demo writes with the golden flags: as it is before its

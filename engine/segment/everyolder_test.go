@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/segment"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // A log damaged in its middle: the demo's log as an older segment, each of its bits flipped in

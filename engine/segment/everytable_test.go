@@ -10,9 +10,9 @@ import (
 	"text/tabwriter"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/inspect"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/inspect"
 	"kaenlog/engine/vfs"
 )
 

@@ -9,7 +9,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // life is one life of a log until it ends or something fails: what was asked to be appended,

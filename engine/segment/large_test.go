@@ -12,7 +12,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // A scan holds 128 KiB of the file; a larger batch is summed piece by piece.

@@ -9,7 +9,7 @@ import (
 
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // oldMessage is a message of magic 1 as a broker before 0.11 stored it: offset 8, size 4,

@@ -7,7 +7,7 @@ import (
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // holed is a log of three segments with holes: before a batch, at a segment's end, and a

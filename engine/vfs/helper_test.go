@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 	"kaenlog/engine/vfs/vfstest"
 )
 

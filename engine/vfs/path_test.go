@@ -14,10 +14,10 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/demo"
-	"kaenlog/engine/inspect"
 	"kaenlog/engine/kafkaapi"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/inspect"
 	"kaenlog/engine/vfs"
 )
 

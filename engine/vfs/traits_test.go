@@ -12,8 +12,8 @@ import (
 	"github.com/hack-pad/hackpadfs/keyvalue"
 	"github.com/hack-pad/hackpadfs/mount"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // mounted returns a file system in memory that has part at "d".

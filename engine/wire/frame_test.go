@@ -11,7 +11,7 @@ import (
 
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/wire"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestFramesAreReadHoweverTheBytesArrive(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 // quickFlags compile the site builder and the fast tier's tests. They equal QUICK_FLAGS in the
 // Makefile, which explains them, so that all targets share Go's build cache.
 const quickFlags = "-ldflags=-w '-gcflags=all=-l -dwarf=false' " +
-	"-gcflags=kaenlog/scripts/site/archive/...="
+	"-gcflags=kaenlog/scripts/site/pack/archive/...="
 
 // quickEnv puts quickFlags in the environment, so that they also reach the tests that build klog.
 func (s *session) quickEnv() ([]string, error) {

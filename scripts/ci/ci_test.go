@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func names(steps []step) []string {

@@ -3,7 +3,7 @@ package main
 import "errors"
 
 // clientsDir holds the drivers of the Go clients, a module of its own.
-const clientsDir = "scripts/clients"
+const clientsDir = "scripts/check/clients"
 
 // groupChecks are `make test-groups`.
 var groupChecks = []step{

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/toolchain"
+	"kaenlog/scripts/site/pack/toolchain"
 )
 
 // ciTests matches the names of the Go tests that the fast tier leaves to the CI tier.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // moduleWithTests returns a session in a new module, which has one package with the test source.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // kafkaChecks are `make test-kafka`.
@@ -45,7 +45,7 @@ func (s *session) mustInstall(needs ...need) error {
 }
 
 const (
-	referee      = "kaenlog/scripts/referee"
+	referee      = "kaenlog/scripts/check/referee"
 	clusterSuite = referee + "/cluster"
 	clusterTests = "OnACluster$" // those of other packages that need a cluster
 )

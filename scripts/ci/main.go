@@ -29,9 +29,9 @@ import (
 	"strings"
 	"syscall"
 
-	"kaenlog/scripts/internal/recording"
+	"kaenlog/scripts/check/referee/recording"
+	"kaenlog/scripts/check/testtier"
 	"kaenlog/scripts/internal/tree"
-	"kaenlog/scripts/testtier"
 )
 
 // step is one check: a name for -only, what it is in words, and how it runs.

@@ -17,7 +17,7 @@ func (s *session) nginxTests() error {
 		return err
 	}
 	return s.goTest([]string{nginxVariable + "=" + nginx}, "-count=1", "-run=^TestNginx",
-		"./scripts/site/manual")
+		"./scripts/site/content/manual")
 }
 
 // findNginx returns the absolute path of the chosen or installed nginx, or else of an unpacked one.

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func (s *session) jsCheck() error {

@@ -65,7 +65,7 @@ func (s *session) pythonLint() error {
 	}
 	return errors.Join(
 		runRuff(pythonVersion, programsDir),
-		runRuff(debianPythonVersion, "scripts/clients/confluent_group.py"),
+		runRuff(debianPythonVersion, "scripts/check/clients/confluent_group.py"),
 		run("mypy", "--strict", "--python-version="+pythonVersion,
 			"--cache-dir="+filepath.Join(dir, "mypy-cache"), programsDir),
 	)

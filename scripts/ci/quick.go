@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/scripts/check/testtier"
 	"kaenlog/scripts/internal/tree"
-	"kaenlog/scripts/testtier"
 )
 
 // quickPlan is what `make quick` runs for a set of edited files.

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // tested describes a package that has tests and depends on deps.
@@ -67,9 +67,9 @@ func TestQuickChoosesTheTestsNearAnEdit(t *testing.T) {
 		"site/content/en/index.md":     wholeSite,
 		"site/content/guides/a.json": {build: true, content: true, browser: true,
 			nodeTests: wholeSite.nodeTests},
-		"wasm/lesson/main.go":   wholeSite,
-		"site/docs/serve.md":    wholeSite,
-		"scripts/bench/main.go": {untested: []string{"scripts/bench/main.go"}},
+		"wasm/lesson/main.go":         wholeSite,
+		"site/docs/serve.md":          wholeSite,
+		"scripts/check/bench/main.go": {untested: []string{"scripts/check/bench/main.go"}},
 	} {
 		got, err := planQuick([]string{file}, packages, repo)
 		if err != nil || !reflect.DeepEqual(got, want) {

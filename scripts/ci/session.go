@@ -13,8 +13,8 @@ import (
 	"syscall"
 	"time"
 
+	"kaenlog/scripts/check/testtier"
 	"kaenlog/scripts/internal/procgroup"
-	"kaenlog/scripts/testtier"
 )
 
 // session is one run of the checks: where, and until when.

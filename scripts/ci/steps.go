@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/scripts/check/testtier"
 	"kaenlog/scripts/internal/tree"
-	"kaenlog/scripts/site/toolchain"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/site/pack/toolchain"
 )
 
 // staticcheck is run at one version, so that a new release of it turns nothing red.
@@ -81,7 +81,7 @@ var benchmarks = []step{
 var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
 
 // concurrent lists the packages that start goroutines or promise to be safe in several.
-var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", "./engine/segment",
+var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/vfs/crashfs", "./engine/segment",
 	"./engine/partition", "./engine/internal/server/broker", "./engine/internal/server/delay",
 	"./engine/demo", "./wasm/api", "./wasm/httpapi", "./scripts/klog",
 	"./scripts/internal/kafkaserver"}
@@ -188,11 +188,11 @@ func (s *session) goTests() error {
 // usesTiers reports whether the package can have tests outside the fast tier.
 func (p goPackage) usesTiers() bool {
 	imports := slices.Concat(p.TestImports, p.XTestImports)
-	return slices.Contains(imports, modulePrefix+"scripts/testtier")
+	return slices.Contains(imports, modulePrefix+"scripts/check/testtier")
 }
 
 // compat compiles what it tests in subprocesses, so Go's test cache cannot tell when to rerun it.
-const compat = "kaenlog/scripts/compat"
+const compat = "kaenlog/scripts/check/compat"
 
 func (s *session) compatTests() error { return s.goTest(nil, "-count=1", compat) }
 
@@ -208,7 +208,7 @@ func (s *session) raceTests() error {
 
 // differInWasm lists the packages that meet the host, or whose libraries use assembly elsewhere.
 // The rest is portable Go, and the node check compares its output with the golden files.
-var differInWasm = []string{"./engine/vfs", "./engine/batch", "./engine/codec", "./engine/demo"}
+var differInWasm = []string{"./engine/vfs", "./engine/batch", "./engine/batch/codec", "./engine/demo"}
 
 // jsTests runs Go tests as WebAssembly under Node. wasm/edge is not among them: it starts only
 // inside the host that it is made for.
@@ -227,7 +227,7 @@ func (s *session) jsTests() error {
 	env := slices.Concat(smallEnv(os.Environ()), browserEnv, []string{tier.Env()})
 	return s.show(command{env: env, only: true,
 		args: slices.Concat([]string{"go", "test", "-vet=off", "-exec=" + runner}, tests,
-			[]string{"./wasm/api/...", "./wasm/bridge/..."})})
+			[]string{"./wasm/api/...", "./wasm/internal/bridge/..."})})
 }
 
 // smallEnv keeps what Go and Node need of an environment: wasm_exec.js refuses a program whose
@@ -250,14 +250,14 @@ func (s *session) repro() error {
 	return s.runBuilder("repro", fmt.Sprintf("-cached=%t", !s.isExhaustive()))
 }
 
-func (s *session) mutations() error { return s.show(program("go", "run", "./scripts/mutate")) }
+func (s *session) mutations() error { return s.show(program("go", "run", "./scripts/check/mutate")) }
 
 func (s *session) goBench() error {
 	return s.show(program("go", "test", "-run=^$", "-bench=.", "-benchmem", "./engine/..."))
 }
 
 // benchDir holds the benchmark beside Kafka and the last release, a module of its own.
-const benchDir = "scripts/bench"
+const benchDir = "scripts/check/bench"
 
 func (s *session) benchTests() error {
 	return errors.Join(s.show(command{dir: benchDir, args: []string{"go", "vet", "./..."}}),

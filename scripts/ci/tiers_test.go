@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestFlagsAndTheEnvironmentSelectTheTier(t *testing.T) {

@@ -5,7 +5,7 @@ package main
 // A producerTemplate is a program that sends one record to the broker at its first argument.
 type producerTemplate struct {
 	client   string   // as klog audit names it
-	file     string   // in scripts/clients/producers, without ".tmpl"
+	file     string   // in scripts/check/clients/producers, without ".tmpl"
 	releases []string // for pip; go.mod and package.json pin the other clients
 	cases    map[string]producerCase
 }

@@ -45,7 +45,7 @@ func TestAuditReadsWhatProducersSend(t *testing.T) {
 func (p producerTemplate) install(t *testing.T) (commands [][]string) {
 	switch filepath.Ext(p.file) {
 	case ".go":
-		return [][]string{{"go", "-C", "../clients", "run"}}
+		return [][]string{{"go", "-C", "../check/clients", "run"}}
 	case ".js":
 		return [][]string{{"env", "NODE_PATH=../../site/node_modules", "node"}}
 	}
@@ -103,7 +103,7 @@ func (p producerTemplate) check(t *testing.T, c producerCase, commands [][]strin
 
 // write returns the path of the filled-in program, whose file name does not reveal the client.
 func (p producerTemplate) write(t *testing.T, c producerCase) string {
-	template, err := os.ReadFile("../clients/producers/" + p.file + ".tmpl")
+	template, err := os.ReadFile("../check/clients/producers/" + p.file + ".tmpl")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/kafkaapi"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
 	"kaenlog/scripts/internal/kafkaserver"
 	"kaenlog/scripts/internal/signals"

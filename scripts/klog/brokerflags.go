@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/kafkaapi"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/scripts/internal/kafkaserver"
 )
 

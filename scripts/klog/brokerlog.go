@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"kaenlog/engine/cli"
+	"kaenlog/engine/tool/cli"
 )
 
 // brokerLog prints klog serve's narration and warnings, and never blocks.

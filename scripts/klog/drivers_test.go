@@ -16,16 +16,16 @@ import (
 	"syscall"
 	"time"
 
+	"kaenlog/scripts/check/referee/realkafka"
 	"kaenlog/scripts/internal/procgroup"
-	"kaenlog/scripts/internal/realkafka"
 )
 
 // goDriver builds the driver of the Go clients.
 var goDriver = sync.OnceValues(func() (string, error) {
 	path, _ := filepath.Abs("../../.build/tools/clients")
-	out, err := exec.Command("go", "-C", "../clients", "build", "-o", path, ".").CombinedOutput()
+	out, err := exec.Command("go", "-C", "../check/clients", "build", "-o", path, ".").CombinedOutput()
 	if err != nil {
-		return "", fmt.Errorf("building scripts/clients: %w\n%s", err, out)
+		return "", fmt.Errorf("building scripts/check/clients: %w\n%s", err, out)
 	}
 	return path, nil
 })
@@ -56,16 +56,16 @@ func pipInstall(dir, release string) error {
 }
 
 // driverCommand returns the start of the command line of a client's driver, which
-// scripts/clients/main.go describes.
+// scripts/check/clients/main.go describes.
 func driverCommand(client string) ([]string, error) {
 	switch client {
 	case "librdkafka":
-		return []string{"sh", "../clients/kcat.sh"}, nil
+		return []string{"sh", "../check/clients/kcat.sh"}, nil
 	case "confluent-kafka":
 		dir, err := installConfluentKafka()
-		return []string{"env", "PYTHONPATH=" + dir, python(), "../clients/confluent_group.py"}, err
+		return []string{"env", "PYTHONPATH=" + dir, python(), "../check/clients/confluent_group.py"}, err
 	case "kafka-python":
-		return []string{python(), "../clients/kafka_python.py"}, nil
+		return []string{python(), "../check/clients/kafka_python.py"}, nil
 	case "kafkajs":
 		return []string{"node", "../../site/tests/clients/kafkajs.js"}, nil
 	case "java":

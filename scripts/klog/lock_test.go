@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"kaenlog/engine/cli"
+	"kaenlog/engine/tool/cli"
 )
 
 // tornRoot makes a Kafka data root with one torn partition, and returns its open lock file.

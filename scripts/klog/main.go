@@ -1,4 +1,4 @@
-// Klog is the native program: the command line of engine/cli on the operating system's
+// Klog is the native program: the command line of engine/tool/cli on the operating system's
 // files, with its output streams and its exit status.
 package main
 
@@ -11,9 +11,9 @@ import (
 	"syscall"
 	"time"
 
-	"kaenlog/engine/audit"
-	"kaenlog/engine/cli"
-	"kaenlog/engine/codec"
+	"kaenlog/engine/batch/codec"
+	"kaenlog/engine/tool/audit"
+	"kaenlog/engine/tool/cli"
 )
 
 // streams are the words that only tell what is in a file, and may be much: where their reader

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/cli"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/wasm/api"
 	"kaenlog/wasm/httpapi"
 )

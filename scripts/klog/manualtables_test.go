@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/doctable"
+	"kaenlog/scripts/check/doctable"
 )
 
 func TestManualTables(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/cli"
-	"kaenlog/scripts/testtier"
+	"kaenlog/engine/tool/cli"
+	"kaenlog/scripts/check/testtier"
 )
 
 const logName = "00000000000000000000.log"

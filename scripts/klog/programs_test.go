@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
+	"kaenlog/scripts/check/testtier"
 	"kaenlog/scripts/internal/procgroup"
-	"kaenlog/scripts/site/program"
-	"kaenlog/scripts/site/source"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/site/content/program"
+	"kaenlog/scripts/site/content/source"
 )
 
 // lessonPrograms is what the lessons offer in one language under "In your code".

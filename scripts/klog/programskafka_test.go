@@ -10,7 +10,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"kaenlog/scripts/internal/realkafka"
+	"kaenlog/scripts/check/referee/realkafka"
 )
 
 // The site says of each program without a fault rule that it prints the same on the reader's own

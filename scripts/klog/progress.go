@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"kaenlog/engine/cli"
-	"kaenlog/engine/inspect"
+	"kaenlog/engine/tool/cli"
+	"kaenlog/engine/tool/inspect"
 )
 
 const (

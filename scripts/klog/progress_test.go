@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/inspect"
+	"kaenlog/engine/tool/inspect"
 )
 
 // screen is a terminal as far as a line that is rewritten needs one.

@@ -11,8 +11,8 @@ import (
 	"github.com/peterh/liner"
 	"golang.org/x/term"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/scenario"
+	"kaenlog/engine/tool/cli"
 )
 
 const promptHelp = `

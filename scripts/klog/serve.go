@@ -16,8 +16,8 @@ import (
 	"strconv"
 	"time"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/scripts/internal/signals"
 	"kaenlog/wasm/httpapi"
 )

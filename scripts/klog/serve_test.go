@@ -11,8 +11,8 @@ import (
 	"sync"
 	"testing"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo/golden"
+	"kaenlog/engine/tool/cli"
 )
 
 // lines is what a command wrote so far.

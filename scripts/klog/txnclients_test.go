@@ -24,11 +24,11 @@ const (
 )
 
 // transactionDriverCommand returns the start of the command line of a client's driver, which
-// scripts/clients/transactions.go describes.
+// scripts/check/clients/transactions.go describes.
 func transactionDriverCommand(client string) ([]string, error) {
 	switch client {
 	case "librdkafka":
-		return []string{python(), "../clients/confluent_transactions.py"}, nil
+		return []string{python(), "../check/clients/confluent_transactions.py"}, nil
 	case "java":
 		return javaCommand("TransactionalProducer")
 	}

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"kaenlog/engine/cli"
-	"kaenlog/engine/workshop"
+	"kaenlog/engine/tool/cli"
+	"kaenlog/engine/tool/workshop"
 	"kaenlog/scripts/klog/internal/starlarkinit"
 )
 

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"kaenlog/engine/cli"
-	"kaenlog/engine/workshop"
-	"kaenlog/scripts/testtier"
+	"kaenlog/engine/tool/cli"
+	"kaenlog/engine/tool/workshop"
+	"kaenlog/scripts/check/testtier"
 )
 
 // slowProgram needs minutes to reach the limit on steps.

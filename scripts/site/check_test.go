@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // enterSmallCourse changes to a new repository whose course is one page with the given text.
@@ -27,7 +27,7 @@ func enterSmallCourse(t *testing.T, text string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, dir := range []string{"templates", "content/th/messages", "content/en/messages"} {
+	for _, dir := range []string{"pages/templates", "content/th/messages", "content/en/messages"} {
 		if err := os.CopyFS(root+"/site/"+dir, os.DirFS("../../site/"+dir)); err != nil {
 			t.Fatal(err)
 		}

@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
+	"kaenlog/scripts/check/testtier"
 	"kaenlog/scripts/internal/signals"
-	"kaenlog/scripts/site/interrupt"
-	"kaenlog/scripts/site/output"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/site/pack/interrupt"
+	"kaenlog/scripts/site/pack/output"
 )
 
 // asSite makes the test's own program the command site, for tests that send it signals.

@@ -22,9 +22,9 @@ import (
 	"kaenlog/scripts/internal/signals"
 	"kaenlog/scripts/internal/tree"
 	"kaenlog/scripts/site/build"
-	"kaenlog/scripts/site/interrupt"
+	"kaenlog/scripts/site/pack/interrupt"
+	"kaenlog/scripts/site/pack/release"
 	"kaenlog/scripts/site/page"
-	"kaenlog/scripts/site/release"
 )
 
 const usage = `usage: go run ./scripts/site COMMAND

@@ -5,7 +5,7 @@ import * as fs from "node:fs";
 import { dirname, isAbsolute, join, normalize, parse, relative, resolve, sep } from "node:path";
 
 import { isLocked } from "./disk-lock.js";
-import { isFolder, reasonOf } from "./files.js";
+import { isFolder, reasonOf } from "./read/files.js";
 
 /**
  * What a call returns if it fails, since Go cannot tell one exception from another.

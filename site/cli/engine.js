@@ -3,7 +3,7 @@
 import { makeGo } from "virtual:wasm-exec";
 
 import { createGoRuntime } from "../runtime/go-runtime.js";
-import { readExport } from "./files.js";
+import { readExport } from "./read/files.js";
 import { ProgressLine } from "./progress-line.js";
 
 /** @import { Caller } from "../runtime/calls.js" */

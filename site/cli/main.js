@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 // The package's command, kaen-log. It runs on the package's wasm module, so it needs no Go.
 
-import { check } from "./check.js";
-import { copy } from "./copy.js";
+import { check } from "./check/check.js";
+import { copy } from "./copy/copy.js";
 import { DEMO_COMMANDS, demo } from "./demo.js";
 import { startEngine } from "./engine.js";
 import { play } from "./play.js";
-import { render } from "./render.js";
+import { render } from "./render/render.js";
 
 const USAGE = `usage: kaen-log play [FILE] [OPTIONS]     run a scenario; see kaen-log play --help
        kaen-log check FILES... [OPTIONS]  check lessons; see kaen-log check --help

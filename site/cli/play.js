@@ -2,7 +2,7 @@
 
 import { isatty } from "node:tty";
 
-import { readBytes, reasonOf } from "./files.js";
+import { readBytes, reasonOf } from "./read/files.js";
 
 /** @import { Caller } from "../runtime/calls.js" */
 

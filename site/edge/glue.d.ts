@@ -1,4 +1,4 @@
-// What the build puts in the place of a name: github.com/syumai/workers (scripts/site/toolchain/glue.go).
+// What the build puts in the place of a name: github.com/syumai/workers (scripts/site/pack/toolchain/glue.go).
 
 declare module "virtual:workers-glue" {
   import type { Context } from "./ambient.js";

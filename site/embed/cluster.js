@@ -1,6 +1,6 @@
 // klog-cluster.mjs as a classic script, whose integrity can be checked.
 
 import { views } from "./klog-cluster.mjs";
-import { provide } from "./script-loader.js";
+import { provide } from "./load/script-loader.js";
 
 provide(views);

@@ -1,7 +1,7 @@
 // klog-demo.all.js: the elements and the engine in one classic script.
 
-import { startElements } from "./author-page.js";
-import { currentScript } from "./element.js";
+import { startElements } from "./load/author-page.js";
+import { currentScript } from "./element/element.js";
 import { views } from "./klog-cluster.mjs";
 import { packed } from "./klog-packed.mjs";
 import { quote } from "./klog-quote.mjs";

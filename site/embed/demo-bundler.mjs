@@ -1,10 +1,10 @@
 // "kaen-log/element" for bundlers, which move scripts away from their files but follow import().
 
-import { importFailed } from "../ui/reload.js";
-import { startElements } from "./author-page.js";
+import { importFailed } from "../ui/base/reload.js";
+import { startElements } from "./load/author-page.js";
 
-export { KlogDemoElement, KlogPlaygroundElement, define } from "./element.js";
-export { KlogQuoteElement } from "./quote-element.js";
+export { KlogDemoElement, KlogPlaygroundElement, define } from "./element/element.js";
+export { KlogQuoteElement } from "./element/quote-element.js";
 
 startElements(globalThis.document?.baseURI, {
   loadViews: async () => (await import("./klog-views.mjs").catch(importFailed)).views,

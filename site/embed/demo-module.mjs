@@ -1,8 +1,8 @@
 // klog-demo.mjs: the elements as a module.
 
-import { startElements } from "./author-page.js";
+import { startElements } from "./load/author-page.js";
 
-export { KlogDemoElement, KlogPlaygroundElement, define } from "./element.js";
-export { KlogQuoteElement } from "./quote-element.js";
+export { KlogDemoElement, KlogPlaygroundElement, define } from "./element/element.js";
+export { KlogQuoteElement } from "./element/quote-element.js";
 
 startElements(import.meta.url);

@@ -5,17 +5,17 @@
 import "./demo-classic.js";
 
 import shellStyles from "../ui/css/shell.css";
-import { render } from "../ui/dom.js";
+import { render } from "../ui/base/dom.js";
 import { linkedExample } from "../ui/saved/migrations.js";
-import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
-import { hasSavedWork, showFileButtons } from "./frame-files.js";
-import { incidentChildrenOf } from "./frame-incident.js";
-import { childrenOf } from "./frame-lesson.js";
-import { postHeight, postResults } from "./frame-messages.js";
-import styles from "./frame-page.css";
-import { boxSteps } from "./frame-steps.js";
-import { adoptStyles } from "./host-page.js";
-import { moveOf } from "./keys.js";
+import { KlogDemoElement, KlogPlaygroundElement } from "./element/element.js";
+import { hasSavedWork, showFileButtons } from "./iframe/frame-files.js";
+import { incidentChildrenOf } from "./iframe/frame-incident.js";
+import { childrenOf } from "./iframe/frame-lesson.js";
+import { postHeight, postResults } from "./iframe/frame-messages.js";
+import styles from "./iframe/frame-page.css";
+import { boxSteps } from "./iframe/frame-steps.js";
+import { adoptStyles } from "./element/host-page.js";
+import { moveOf } from "./element/keys.js";
 
 /** A link must not make the page load other files. */
 const FORBIDDEN = ["base", "worker-url", "src", "expected", "poster"];

@@ -4,7 +4,7 @@ import { hostModule } from "virtual:host";
 
 import { workerSource } from "../runtime/inline-engine.js";
 import { compilePacked } from "../runtime/unpack.js";
-import { load } from "./load.js";
+import { load } from "./load/load.js";
 
 /** @type {typeof import("./klog.mjs").loadKlog} */
 export const loadKlog = (options) => load(options, {

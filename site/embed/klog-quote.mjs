@@ -2,6 +2,6 @@
 
 import styles from "../ui/css/quote.css";
 import { Quote } from "../ui/quote/quote.js";
-import { client } from "./client.js";
+import { client } from "./load/client.js";
 
 export const quote = { ...client, Quote, styles };

@@ -1,6 +1,6 @@
 // klog.mjs: the engine without an element. It finds its files beside itself.
 
-import { load } from "./load.js";
+import { load } from "./load/load.js";
 
 /** @type {typeof import("./klog.mjs").loadKlog} */
 export const loadKlog = (options) => load(options);

@@ -4,8 +4,8 @@ import type { KlogElement } from "../embed/element.mjs";
 import type { CallOptions, RunShape } from "../embed/klog.mjs";
 import type { Engine } from "../runtime/engine.js";
 import type { PlaygroundAnswer } from "../runtime/internal.js";
-import type { Controller } from "./controller.js";
-import type { Child } from "./dom.js";
+import type { Controller } from "./base/controller.js";
+import type { Child } from "./base/dom.js";
 
 export type Lang = "th" | "en";
 
@@ -36,7 +36,7 @@ export interface Course {
   /** the build's runs of an element's guide; none once the engine has loaded */
   recordedRuns(host: HTMLElement): Promise<RecordedRun[]>;
   /** downloads the views that an element needs for its first render */
-  loadViewsOf(host: HTMLElement): Promise<import("../embed/session.js").Views>;
+  loadViewsOf(host: HTMLElement): Promise<import("../embed/load/session.js").Views>;
   /** downloads the cluster view, for an element whose Context lacks it */
   loadCluster(): Promise<typeof import("./cluster/index.js")>;
   toggleFullScreen(host: KlogElement): Promise<void>;
@@ -59,7 +59,7 @@ export interface Context {
   /** the author's picture, unless there is none or it failed to load */
   poster(): Child;
   /** the card that a demo's view fills */
-  card: import("../embed/demo-card.js").DemoCard | null;
+  card: import("../embed/element/demo-card.js").DemoCard | null;
   controller: Controller;
   /** returns a controller for a separate task, with a status line of its own */
   addController(): Controller;
@@ -216,7 +216,7 @@ declare global {
   /** a list of SyllabusPage, as JSON */
   const __KLOG_SYLLABUS__: string;
   /** only in js/page.js, which the build cuts into parts */
-  const __KLOG_LINKER__: import("../js/parts.js").Linker;
+  const __KLOG_LINKER__: import("../pages/parts.js").Linker;
   /** the catalogues, or the part of them that a bundle uses */
   /** The search index of each language, packed. */
   const __KLOG_SEARCH__: Record<string, string>;

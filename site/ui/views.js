@@ -1,7 +1,7 @@
 // The view and the styles that every page has. The demo's and the cluster's are added to them.
 
 import styles from "./css/views.css";
-import { loadedStyles } from "./lazy.js";
+import { loadedStyles } from "./base/lazy.js";
 import { Playground } from "./playground/playground.js";
 import { readSource } from "./source/source.js";
 

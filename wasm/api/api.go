@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
 )
 

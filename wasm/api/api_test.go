@@ -10,9 +10,9 @@ import (
 	"sync"
 	"testing"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/demo/golden"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
 )
 

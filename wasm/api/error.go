@@ -3,8 +3,8 @@ package api
 import (
 	"errors"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 )
 
 // ErrorName is the name of the errors that JavaScript sees.

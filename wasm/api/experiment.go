@@ -3,8 +3,8 @@ package api
 import (
 	"strings"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 )
 
 // Experiment runs one of the lessons' experiments, and returns what the engine did as JSON on one

@@ -3,9 +3,9 @@ package api
 import (
 	"slices"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/scenario"
+	"kaenlog/engine/tool/cli"
 )
 
 // filesFlag asks for Result.Files. It is an option of this API only: klog has --dir and --export.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
 )
 

@@ -7,8 +7,8 @@ import (
 	"path"
 	"strconv"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
 )
 

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 )
 
 // segmentOf makes a segment of n batches with a record each.

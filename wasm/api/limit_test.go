@@ -6,7 +6,7 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/demo/golden"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // The most that a page's flags make a demo do.

@@ -1,9 +1,9 @@
 package api
 
 import (
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/scenario"
+	"kaenlog/engine/tool/cli"
 )
 
 var playSpec = withFilesFlag(demo.Spec{Flags: cli.PlayFlags()})

@@ -8,8 +8,8 @@
 package main
 
 import (
-	"kaenlog/engine/audit"
-	"kaenlog/engine/workshop"
+	"kaenlog/engine/tool/audit"
+	"kaenlog/engine/tool/workshop"
 	"kaenlog/wasm/internal/lesson"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/cli"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/wasm/api"
 )
 

@@ -3,8 +3,8 @@ package httpapi
 import (
 	"net/http"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 )
 
 // list answers GET /v1/demos.

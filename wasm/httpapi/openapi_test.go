@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/wasm/api"
 	"kaenlog/wasm/httpapi"
 )

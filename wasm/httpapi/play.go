@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"net/http"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/scenario"
+	"kaenlog/engine/tool/cli"
 )
 
 const scriptField = "script"

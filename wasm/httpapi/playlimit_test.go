@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 	"kaenlog/wasm/httpapi"
 )
 

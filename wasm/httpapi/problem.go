@@ -3,7 +3,7 @@ package httpapi
 import (
 	"net/http"
 
-	"kaenlog/engine/cli"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/wasm/api"
 )
 

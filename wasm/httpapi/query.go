@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/tool/cli"
 )
 
 // Flags are the flags of a demo as a query gave them, found right.

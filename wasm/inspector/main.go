@@ -21,8 +21,8 @@ import (
 	"sync"
 	"syscall/js"
 
-	"kaenlog/engine/cli"
-	"kaenlog/wasm/bridge"
+	"kaenlog/engine/tool/cli"
+	"kaenlog/wasm/internal/bridge"
 	"kaenlog/wasm/internal/host"
 	"kaenlog/wasm/internal/inspector"
 )

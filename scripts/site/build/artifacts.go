@@ -4,7 +4,7 @@ import (
 	"context"
 	"io"
 
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/output"
 )
 
 // NPMFiles builds the site in memory. It returns the npm package's files by their names in the

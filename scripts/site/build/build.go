@@ -13,14 +13,14 @@ import (
 	"path/filepath"
 	"slices"
 
-	"kaenlog/scripts/site/bundle"
-	"kaenlog/scripts/site/interrupt"
-	"kaenlog/scripts/site/licences"
-	"kaenlog/scripts/site/npm"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/bundle"
+	"kaenlog/scripts/site/pack/interrupt"
+	"kaenlog/scripts/site/pack/licences"
+	"kaenlog/scripts/site/pack/npm"
+	"kaenlog/scripts/site/pack/output"
+	"kaenlog/scripts/site/pack/toolchain"
 	"kaenlog/scripts/site/page"
 	"kaenlog/scripts/site/server"
-	"kaenlog/scripts/site/toolchain"
 )
 
 const (
@@ -28,7 +28,7 @@ const (
 	demosProgram     = "./wasm/demos"
 	auditProgram     = "./wasm/audit"
 	inspectorProgram = "./wasm/inspector"
-	iconFiles        = "site/icons/*.png"
+	iconFiles        = "site/pages/icons/*.png"
 	goldenFiles      = "engine/demo/golden/*.txt"
 	goldenDir        = "golden/"
 	moduleTypes      = "klog.d.mts" // TypeScript finds it beside klog.mjs

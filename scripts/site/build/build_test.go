@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/check/testtier"
+	"kaenlog/scripts/site/pack/output"
 	"kaenlog/scripts/site/page"
-	"kaenlog/scripts/testtier"
 )
 
 // builtSite returns a folder with the real site and its downloads. The test runner has built one

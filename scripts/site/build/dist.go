@@ -1,7 +1,7 @@
 package build
 
 import (
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/output"
 	"kaenlog/scripts/site/page"
 )
 

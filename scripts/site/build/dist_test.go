@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/licences"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/archive"
+	"kaenlog/scripts/site/pack/licences"
+	"kaenlog/scripts/site/pack/output"
 	"kaenlog/scripts/site/page"
 )
 

@@ -9,18 +9,18 @@ import (
 	"strconv"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/bundle"
-	"kaenlog/scripts/site/interrupt"
-	"kaenlog/scripts/site/licences"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/bundle"
+	"kaenlog/scripts/site/pack/interrupt"
+	"kaenlog/scripts/site/pack/licences"
+	"kaenlog/scripts/site/pack/output"
+	"kaenlog/scripts/site/pack/toolchain"
 	"kaenlog/scripts/site/server"
-	"kaenlog/scripts/site/toolchain"
 	"kaenlog/wasm/httpapi"
 )
 
 const (
 	edgeProgram  = "./wasm/edge"
-	bareProgram  = "./scripts/site/edgeref"
+	bareProgram  = "./scripts/site/pack/edgeref"
 	edgeEntry    = "edge/entry.js"
 	edgeSource   = "site/edge"
 	edgeSettings = "wrangler.jsonc"

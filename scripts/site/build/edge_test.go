@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/bundle"
-	"kaenlog/scripts/site/toolchain"
+	"kaenlog/scripts/site/pack/bundle"
+	"kaenlog/scripts/site/pack/toolchain"
 )
 
 func TestTheScriptOfTheEdgeKnowsTheDemosAndTheProgram(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"encoding/base64"
 	"slices"
 
-	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/archive"
+	"kaenlog/scripts/site/pack/output"
 	"kaenlog/scripts/site/page"
 )
 

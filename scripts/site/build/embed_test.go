@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/site/npm"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/npm"
+	"kaenlog/scripts/site/pack/output"
 	"kaenlog/scripts/site/page"
 )
 

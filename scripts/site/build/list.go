@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"fmt"
 
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/output"
 )
 
 // download is a file of its own that a reader takes along.

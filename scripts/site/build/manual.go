@@ -18,9 +18,9 @@ func (b *builder) manualAssets(client page.Client) {
 	maps.DeleteFunc(messages, func(key, _ string) bool {
 		return !strings.HasPrefix(key, "error.") && !strings.HasPrefix(key, "run.")
 	})
-	script := b.classic("js/manual.js", defines{"__KLOG_MESSAGES__": catalogues{"en": messages}})
+	script := b.classic("pages/manual.js", defines{"__KLOG_MESSAGES__": catalogues{"en": messages}})
 	b.assets.Manual.JS = b.asset(manualPrefix+"page", ".js", script)
-	b.assets.Manual.CSS = b.asset("manual", ".css", b.must(b.bundler.Style("css/manual.css")))
+	b.assets.Manual.CSS = b.asset("manual", ".css", b.must(b.bundler.Style("pages/css/manual.css")))
 }
 
 // isOfManual reports whether only the manual needs a file of the site.

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"sync"
 
-	"kaenlog/scripts/site/archive/lzma"
+	"kaenlog/scripts/site/pack/archive/lzma"
 )
 
 // packedInfix marks the name of a compressed wasm module: klog.lzma.HASH.wasm. The name still ends

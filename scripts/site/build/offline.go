@@ -9,11 +9,11 @@ import (
 	"path"
 	"strings"
 
-	"kaenlog/scripts/site/bundle"
-	"kaenlog/scripts/site/messages"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/content/messages"
+	"kaenlog/scripts/site/content/source"
+	"kaenlog/scripts/site/pack/bundle"
+	"kaenlog/scripts/site/pack/output"
 	"kaenlog/scripts/site/page"
-	"kaenlog/scripts/site/source"
 )
 
 // The service worker keeps its name, as browsers look for the next one under it. killSwitch is
@@ -27,7 +27,7 @@ const (
 const killSwitchMark = "const __SAVING_OFF__ = true;\n"
 
 // course is what the service worker saves: the first line of sw.js, as JSON. Its types are in
-// site/sw/scope.d.ts.
+// site/pages/sw/scope.d.ts.
 type course struct {
 	Build string  `json:"build"`
 	Bytes int64   `json:"bytes"`
@@ -141,7 +141,7 @@ func addServiceWorker(o output.Files, code []byte) error {
 func (b *builder) offline() error {
 	sayCourseSize(b.out)
 	bundles := &bundle.Bundler{Site: b.site, Inputs: b.inputs}
-	code, err := bundles.ClassicWith("sw/worker.js",
+	code, err := bundles.ClassicWith("pages/sw/worker.js",
 		defines{"__KLOG_MESSAGES__": b.unsavedMessages()})
 	if err != nil {
 		return err
@@ -149,14 +149,14 @@ func (b *builder) offline() error {
 	if err := addServiceWorker(b.out, code); err != nil {
 		return err
 	}
-	off, err := bundles.Classic("sw/off.js")
+	off, err := bundles.Classic("pages/sw/off.js")
 	if err != nil {
 		return err
 	}
 	return b.out.Add(killSwitch, append([]byte(killSwitchMark), off...))
 }
 
-// unsavedMessages returns the text of the page that site/sw/unsaved.js writes, by language.
+// unsavedMessages returns the text of the page that site/pages/sw/unsaved.js writes, by language.
 func (b *builder) unsavedMessages() map[string]map[string]string {
 	some := map[string]map[string]string{}
 	// Rendering the pages has reported any error in the catalogues.

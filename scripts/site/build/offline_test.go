@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/output"
 	"kaenlog/scripts/site/page"
 )
 

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"kaenlog/scripts/site/licences"
-	"kaenlog/scripts/site/npm"
+	"kaenlog/scripts/site/pack/licences"
+	"kaenlog/scripts/site/pack/npm"
 )
 
 const (

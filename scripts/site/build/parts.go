@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/bundle"
+	"kaenlog/scripts/site/pack/bundle"
 	"kaenlog/scripts/site/page"
 )
 
@@ -18,7 +18,7 @@ const minPartBytes = 700
 // Thai text is then half as large as with escapes.
 const byteOrderMark = "\ufeff"
 
-// The scripts that site/js/page.js and site/js/parts.js expect.
+// The scripts that site/pages/page.js and site/pages/parts.js expect.
 const (
 	pageScript = `{const linker={parts:[%s],exports:[]};linker.exports[0]=(%s)(linker)}`
 	partScript = byteOrderMark + `(document.currentScript??document).dispatchEvent(` +
@@ -32,7 +32,7 @@ type catalogues = map[string]map[string]string
 // pageScripts adds the script that all pages share, its messages in each language, and the parts
 // that it loads on demand. A page brings the rest of its data itself.
 func (b *builder) pageScripts(client page.Client) {
-	parts, err := b.bundler.Split("js/page.js", b.with(defines{
+	parts, err := b.bundler.Split("pages/page.js", b.with(defines{
 		"__KLOG_CONTENT__": page.NoContent(), "__KLOG_MESSAGES__": catalogues{}}))
 	if err != nil {
 		b.record(err)

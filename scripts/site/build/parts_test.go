@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"kaenlog/scripts/site/bundle"
+	"kaenlog/scripts/site/pack/bundle"
 )
 
 func TestAMessageGoesWithThePartsThatNameIt(t *testing.T) {

@@ -3,11 +3,11 @@ package build
 import (
 	"fmt"
 
-	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/licences"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/archive"
+	"kaenlog/scripts/site/pack/licences"
+	"kaenlog/scripts/site/pack/output"
+	"kaenlog/scripts/site/pack/toolchain"
 	"kaenlog/scripts/site/page"
-	"kaenlog/scripts/site/toolchain"
 )
 
 const checksumsName = "SHA256SUMS"

@@ -7,13 +7,13 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/bundle"
-	"kaenlog/scripts/site/evidence"
-	"kaenlog/scripts/site/npm"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/content/evidence"
+	"kaenlog/scripts/site/pack/archive"
+	"kaenlog/scripts/site/pack/bundle"
+	"kaenlog/scripts/site/pack/npm"
+	"kaenlog/scripts/site/pack/output"
+	"kaenlog/scripts/site/pack/toolchain"
 	"kaenlog/scripts/site/page"
-	"kaenlog/scripts/site/toolchain"
 )
 
 // defines maps a global name in the scripts to the value that replaces it.
@@ -22,7 +22,7 @@ type defines = map[string]any
 // The entry points of the workers that run the wasm modules.
 const (
 	lessonWorker    = "embed/worker.js"
-	inspectorWorker = "js/inspector/worker.js"
+	inspectorWorker = "pages/inspector/worker.js"
 )
 
 // pageAssets adds the pages' scripts and styles, which do not depend on the wasm modules.
@@ -49,10 +49,10 @@ func (b *builder) pageAssets() error {
 	}
 
 	b.assets.ScriptsAllowed = b.asset("scripts-allowed", ".js",
-		b.classic("js/scripts-allowed.js", nil))
-	b.assets.CSS = b.asset("page", ".css", b.must(b.bundler.Style("css/page.css")))
-	b.assets.HomeCSS = b.asset("home", ".css", b.must(b.bundler.Style("css/home.css")))
-	b.assets.ToolsCSS = b.asset("tools", ".css", b.must(b.bundler.Style("css/tools.css")))
+		b.classic("pages/scripts-allowed.js", nil))
+	b.assets.CSS = b.asset("page", ".css", b.must(b.bundler.Style("pages/css/page.css")))
+	b.assets.HomeCSS = b.asset("home", ".css", b.must(b.bundler.Style("pages/css/home.css")))
+	b.assets.ToolsCSS = b.asset("tools", ".css", b.must(b.bundler.Style("pages/css/tools.css")))
 	b.assets.RunsDir = runsDir
 	b.pageScripts(client)
 	b.manualAssets(client)

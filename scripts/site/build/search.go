@@ -32,5 +32,5 @@ func (b *builder) packIndex(index page.SearchIndex) string {
 
 func (b *builder) searchScript(name, lang, packedIndex string) string {
 	index := defines{"__KLOG_SEARCH__": map[string]string{lang: packedIndex}}
-	return b.asset(name, ".js", b.classic("js/search/script.js", index))
+	return b.asset(name, ".js", b.classic("pages/search/script.js", index))
 }

@@ -10,14 +10,14 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/licences"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/licences"
+	"kaenlog/scripts/site/pack/output"
 	"kaenlog/scripts/site/page"
 )
 
 const singleName = "kaen-log.html"
 
-// packed is what the one file unpacks: see Pack in site/js/single.js.
+// packed is what the one file unpacks: see Pack in site/pages/single/single.js.
 type packed struct {
 	Pages map[string]string `json:"pages"`
 	CSS   string            `json:"css"`
@@ -38,7 +38,7 @@ func (b *builder) single() (download, error) {
 	}
 	style := singleStyle(
 		slices.Concat(b.out[b.assets.CSS], b.out[b.assets.ToolsCSS], b.out[b.assets.HomeCSS]))
-	script := b.classic("js/single.js", nil)
+	script := b.classic("pages/single/single.js", nil)
 	all := packed{Pages: map[string]string{}, CSS: string(style)}
 	for name, data := range made.holds {
 		all.Pages[name] = string(data)
@@ -81,7 +81,7 @@ type mark struct{ name, text string }
 func fill(shell []byte, marks []mark) ([]byte, error) {
 	for _, m := range marks {
 		if n := bytes.Count(shell, []byte(m.name)); n != 1 {
-			return nil, fmt.Errorf("site/templates/%s has %s %d times, want once", page.ShellName, m.name, n)
+			return nil, fmt.Errorf("site/pages/templates/%s has %s %d times, want once", page.ShellName, m.name, n)
 		}
 		// What HTML reads inside of a script: its end, and the beginning of a comment.
 		lower := strings.ToLower(m.text)

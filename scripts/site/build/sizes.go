@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"io"
 
-	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/toolchain"
+	"kaenlog/scripts/site/pack/archive"
+	"kaenlog/scripts/site/pack/toolchain"
 )
 
-// Sizes prints a line for each size and its target, which scripts/bench reads. What a chapter
+// Sizes prints a line for each size and its target, which scripts/check/bench reads. What a chapter
 // downloads is decided in the browser, so site/tests/bench/weight.js measures that.
 func Sizes(ctx context.Context, root string, stdout io.Writer) error {
 	b, err := assemble(ctx, root, options{stdout: io.Discard, extra: (*builder).downloads})

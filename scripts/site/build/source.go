@@ -5,10 +5,10 @@ import (
 	"path/filepath"
 	"slices"
 
-	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/archive"
+	"kaenlog/scripts/site/pack/output"
+	"kaenlog/scripts/site/pack/toolchain"
 	"kaenlog/scripts/site/page"
-	"kaenlog/scripts/site/toolchain"
 )
 
 const (
@@ -19,7 +19,7 @@ const (
 
 // sourcePackages match klog and the public Go packages.
 var sourcePackages = []string{klogProgram, "./scripts/kafkatest", "./engine/...", "./wasm/api",
-	"./wasm/bridge", "./wasm/httpapi"}
+	"./wasm/internal/bridge", "./wasm/httpapi"}
 
 const sourceReadme = `This folder has the source code of kaen-log's command-line tool, klog, and
 of its Go packages.

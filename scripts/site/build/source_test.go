@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/cli"
-	"kaenlog/scripts/site/toolchain"
-	"kaenlog/scripts/testtier"
+	"kaenlog/engine/tool/cli"
+	"kaenlog/scripts/check/testtier"
+	"kaenlog/scripts/site/pack/toolchain"
 )
 
 // unpackedSource returns a new folder with the contents of klog's source zip.

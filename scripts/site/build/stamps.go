@@ -6,7 +6,7 @@ import (
 	"path"
 	"slices"
 
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/output"
 )
 
 // stampPages marks the end of each saved page with a hash of that page, and returns these stamps by

@@ -3,9 +3,9 @@ package build
 import (
 	"strings"
 
-	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/licences"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/archive"
+	"kaenlog/scripts/site/pack/licences"
+	"kaenlog/scripts/site/pack/output"
 	"kaenlog/scripts/site/page"
 )
 

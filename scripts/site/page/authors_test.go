@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // The page for authors lists what a tag's section may be: what a run with the golden flags, which

@@ -9,7 +9,7 @@ import (
 	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // demoExcerpt names the lines of a demo's output that its card on the front page shows.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/audit"
-	"kaenlog/scripts/testtier"
+	"kaenlog/engine/tool/audit"
+	"kaenlog/scripts/check/testtier"
 )
 
 func listingText(lines []listingLine) (text string) {

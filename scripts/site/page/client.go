@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/content/preset"
 )
 
 // Client is the data that is bundled into the elements' scripts. A page of the course gets only

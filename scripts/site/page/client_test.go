@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 var clientDataOnce = sync.OnceValues(func() (Client, error) {

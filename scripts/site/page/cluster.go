@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/content/preset"
 )
 
 // The cluster view is large, so the elements' views are built with and without it.

@@ -3,9 +3,9 @@ package page
 import (
 	"strings"
 
-	"kaenlog/scripts/internal/recording"
-	"kaenlog/scripts/referee/lessons"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/check/referee/lessons"
+	"kaenlog/scripts/check/referee/recording"
+	"kaenlog/scripts/site/content/source"
 )
 
 // Mark says that a real Kafka gave every result that a scenario expects.

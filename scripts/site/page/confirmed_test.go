@@ -11,8 +11,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/internal/recording"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/referee/recording"
+	"kaenlog/scripts/check/testtier"
 )
 
 // overlay is a repository with some files replaced.
@@ -55,7 +55,7 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark_CI(t *testing.T) {
 	sources.scenarios = maps.Clone(sources.scenarios)
 	sources.scenarios["min-bytes"] += "# edited\n"
 	sources.repo = overlay{sources.repo, fstest.MapFS{
-		"scripts/referee/lessons/" + recording.RerunsFile: rerunsFile(t, map[string][]recording.Change{
+		"scripts/check/referee/lessons/" + recording.RerunsFile: rerunsFile(t, map[string][]recording.Change{
 			"long-poll":    nil,
 			"out-of-range": {{Key: "9 expect error=1", Reference: "1", Newer: "0"}},
 		}),

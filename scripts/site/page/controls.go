@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/content/preset"
 )
 
 // ControlTable returns the engine's description of the playground's controls. The scripts contain

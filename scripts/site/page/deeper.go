@@ -5,7 +5,7 @@ import (
 
 	"github.com/yuin/goldmark/v2/ast"
 
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // deeper handles ":::deeper": the lesson ends here, and the sections that follow are optional.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 const beforeDeeper = "---\ntitle: T\ndescription: D\n---\n\n# T {#top}\n\n" +

@@ -4,7 +4,7 @@ import (
 	"html/template"
 	"slices"
 
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 const downloadsPage = "downloads"

@@ -3,8 +3,8 @@ package page
 import (
 	"html/template"
 
-	"kaenlog/scripts/site/linebreak"
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/linebreak"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // fileTable renders ":::element files" or ":::element others". It lists the element's files, as

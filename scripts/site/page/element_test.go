@@ -11,7 +11,7 @@ import (
 	"testing/fstest"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 const demoJSON = "embed/element.json"

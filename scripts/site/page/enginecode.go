@@ -11,9 +11,9 @@ import (
 
 	"github.com/yuin/goldmark/v2/ast"
 
-	"kaenlog/scripts/site/excerpt"
-	"kaenlog/scripts/site/highlight"
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/excerpt"
+	"kaenlog/scripts/site/content/highlight"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // enginePage is the tour of the engine's code.

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/source"
 )
 
 const examplesFile = "site/content/examples.json"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/yuin/goldmark/v2/ast"
 
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/preset"
 )
 
 type hint struct {

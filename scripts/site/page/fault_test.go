@@ -8,8 +8,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/site/source"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
+	"kaenlog/scripts/site/content/source"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"github.com/yuin/goldmark/v2/ast"
 	east "github.com/yuin/goldmark/v2/extension/ast"
 
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // checkTermsAreIntroduced reports a glossary term that a beginner's page uses before the passage

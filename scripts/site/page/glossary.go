@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/source"
 )
 
 const (

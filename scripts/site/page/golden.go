@@ -6,8 +6,8 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/demo/golden"
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/source"
 )
 
 // goldenDemo is a demo with the run that reproduces its golden file in one language.

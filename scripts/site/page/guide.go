@@ -11,8 +11,8 @@ import (
 	"github.com/yuin/goldmark/v2/extension"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/site/guide"
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/guide"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // guide adds ":::guide NAME": a player, and the list of its steps.

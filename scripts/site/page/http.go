@@ -6,8 +6,8 @@ import (
 	"net/http/httptest"
 	"strings"
 
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/messages"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/messages"
 	"kaenlog/wasm/httpapi"
 )
 

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo/golden"
-	"kaenlog/scripts/site/messages"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
+	"kaenlog/scripts/site/content/messages"
 	"kaenlog/wasm/httpapi"
 )
 

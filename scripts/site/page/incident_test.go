@@ -9,7 +9,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 const (

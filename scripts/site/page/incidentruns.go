@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"kaenlog/scripts/referee/lessons"
-	"kaenlog/scripts/site/evidence"
-	"kaenlog/scripts/site/incident"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/check/referee/lessons"
+	"kaenlog/scripts/site/content/evidence"
+	"kaenlog/scripts/site/content/incident"
+	"kaenlog/scripts/site/content/source"
 )
 
 // playedIncident is an incident that the engine has replayed.

@@ -3,7 +3,7 @@ package page
 import (
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestThePictureKeyHasItsMarksInWords_CI(t *testing.T) {

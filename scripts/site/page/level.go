@@ -10,10 +10,10 @@ import (
 
 	"github.com/yuin/goldmark/v2/ast"
 
-	"kaenlog/scripts/site/highlight"
-	"kaenlog/scripts/site/level"
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/highlight"
+	"kaenlog/scripts/site/content/level"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/source"
 )
 
 const (

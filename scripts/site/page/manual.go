@@ -10,8 +10,8 @@ import (
 	"github.com/yuin/goldmark/v2/ast"
 	east "github.com/yuin/goldmark/v2/extension/ast"
 
-	"kaenlog/scripts/site/manual"
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/manual"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 const (

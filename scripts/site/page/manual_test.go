@@ -5,7 +5,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 	"github.com/yuin/goldmark/v2/ast"
 	east "github.com/yuin/goldmark/v2/extension/ast"
 
-	"kaenlog/scripts/site/manual"
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/manual"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // manualTerms are filler in a question about Kafka, but name something in the manual.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/manual"
+	"kaenlog/scripts/site/content/manual"
 )
 
 // The header names these pages by the messages page.shortcut.NAME, and others by their headings.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestMissingPageLeadsBack_CI(t *testing.T) {

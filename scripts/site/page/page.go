@@ -4,10 +4,10 @@ import (
 	"html/template"
 	"strings"
 
-	"kaenlog/scripts/site/excerpt"
-	"kaenlog/scripts/site/linebreak"
-	"kaenlog/scripts/site/messages"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/excerpt"
+	"kaenlog/scripts/site/content/linebreak"
+	"kaenlog/scripts/site/content/messages"
+	"kaenlog/scripts/site/content/source"
 )
 
 // Assets describes the rest of the build. Paths are relative to the site root.
@@ -151,7 +151,7 @@ func (e *edition) T(key string, pairs ...any) string {
 	return e.messages.Format(key, pairs...)
 }
 
-const templateDir = "site/templates"
+const templateDir = "site/pages/templates"
 
 // fields is the data of a template.
 type fields map[string]any

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/linebreak"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
+	"kaenlog/scripts/site/content/linebreak"
 )
 
 func TestDemosContainTheGoldenTextOfThePagesLanguage_CI(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/content/preset"
 )
 
 // pageData is what a page carries for its script: the part of Client that only some pages use.

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 var dataBlock = regexp.MustCompile(`<script type="application/json" id="page-data">(.*)</script>\n`)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/source"
 )
 
 const (

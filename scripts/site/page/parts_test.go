@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // wants looks for pieces of HTML, in this order.
@@ -142,7 +142,7 @@ func TestPagesLeadToEachOtherInTheOrderOfTheList_CI(t *testing.T) {
 
 func TestEveryPageMessageIsUsed(t *testing.T) {
 	goFiles, _ := filepath.Glob("*.go")
-	templates, _ := filepath.Glob(siteDir + "/templates/*.html")
+	templates, _ := filepath.Glob(siteDir + "/pages/templates/*.html")
 	var code string
 	for _, file := range append(goFiles, templates...) {
 		if src, err := os.ReadFile(file); err == nil && !strings.HasSuffix(file, "_test.go") {

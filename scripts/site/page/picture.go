@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/messages"
-	"kaenlog/scripts/site/picture"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/messages"
+	"kaenlog/scripts/site/content/picture"
 )
 
 // picture renders ":::trace DEMO#NAME": a diagram at its last step, and a sentence for each step.

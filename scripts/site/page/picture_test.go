@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/messages"
-	"kaenlog/scripts/site/picture"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
+	"kaenlog/scripts/site/content/messages"
+	"kaenlog/scripts/site/content/picture"
 )
 
 // goldenPictures draws what the site draws of a demo.

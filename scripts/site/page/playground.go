@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/preset"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/preset"
+	"kaenlog/scripts/site/content/source"
 )
 
 // playground renders ":::playground NAME [wide [OLD]]". With OLD the element keeps the id that it

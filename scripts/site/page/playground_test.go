@@ -8,7 +8,7 @@ import (
 	"testing/fstest"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {

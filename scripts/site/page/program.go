@@ -8,10 +8,10 @@ import (
 
 	"github.com/yuin/goldmark/v2/ast"
 
-	"kaenlog/scripts/site/excerpt"
-	"kaenlog/scripts/site/highlight"
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/program"
+	"kaenlog/scripts/site/content/excerpt"
+	"kaenlog/scripts/site/content/highlight"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/program"
 )
 
 // setupPage says how to set up the clients. It has a section for each variant's id.

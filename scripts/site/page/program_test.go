@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 const programLesson = `:::code tea

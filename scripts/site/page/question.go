@@ -12,9 +12,9 @@ import (
 	"github.com/yuin/goldmark/v2/extension"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/messages"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/messages"
+	"kaenlog/scripts/site/content/source"
 )
 
 type answer struct {

@@ -7,9 +7,9 @@ import (
 	"sync"
 
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/guide"
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/content/guide"
+	"kaenlog/scripts/site/pack/archive"
+	"kaenlog/scripts/site/pack/output"
 )
 
 // recordedRun is the part of the engine's answer that a playground draws. It has no transcript

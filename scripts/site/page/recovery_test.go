@@ -13,7 +13,7 @@ import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/trace"
-	"kaenlog/scripts/site/messages"
+	"kaenlog/scripts/site/content/messages"
 )
 
 // What the recovery page says of the torn log stands in its text by hand. These tests hold it to

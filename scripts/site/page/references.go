@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/source"
 )
 
 // referenceDir has JSON files that map a key to a place in Kafka's source and what it shows.

@@ -3,7 +3,7 @@ package page
 import (
 	"slices"
 
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/source"
 )
 
 // routePart is a part of the course: its lessons, and then the levels and incidents that need

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // addPart ends the test site with a part, which has one lesson and the given further fields.

@@ -6,7 +6,7 @@ import (
 	"html/template"
 	"slices"
 
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // routeLink is a way on from a page of the route.

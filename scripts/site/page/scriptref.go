@@ -10,8 +10,8 @@ import (
 
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/source"
 )
 
 // scriptDir has a file for each of scriptKinds, which adds to each name in the engine's table: a

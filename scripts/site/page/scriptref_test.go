@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestTheReferenceShowsTheEnginesTables_CI(t *testing.T) {

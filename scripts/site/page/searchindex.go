@@ -10,9 +10,9 @@ import (
 	east "github.com/yuin/goldmark/v2/extension/ast"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/guide"
-	"kaenlog/scripts/site/markdown"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/guide"
+	"kaenlog/scripts/site/content/markdown"
+	"kaenlog/scripts/site/content/source"
 )
 
 const (
@@ -21,7 +21,7 @@ const (
 	examplesPage  = "playground"
 )
 
-// SearchIndex is what the search of one language works on. See site/js/search/corpus.js.
+// SearchIndex is what the search of one language works on. See site/pages/search/corpus.js.
 type SearchIndex struct {
 	SearchWords
 	Entries   []SearchEntry     `json:"entries"`

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestEverySearchResultLeadsToAPlace_CI(t *testing.T) {

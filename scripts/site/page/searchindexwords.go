@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/source"
 )
 
-// searchDir has the words of a reader who asks. site/js/search/README.md describes its files.
+// searchDir has the words of a reader who asks. site/pages/search/README.md describes its files.
 const searchDir = "site/content/search/"
 
 // SearchWords is the vocabulary of the search, which both languages share.
@@ -21,7 +21,7 @@ type SearchWords struct {
 	Clients  []string   `json:"clients"` // those that the lessons have code for
 }
 
-// SearchSubject is a subject that the course leaves out. See site/js/search/coverage.js.
+// SearchSubject is a subject that the course leaves out. See site/pages/search/coverage.js.
 type SearchSubject struct {
 	ID        string   `json:"id"`
 	Name      string   `json:"name"`

@@ -79,7 +79,7 @@ func copySite(t *testing.T) fstest.MapFS {
 		}
 	}
 	all := func(string) bool { return true }
-	read(siteDir, "templates", all)
+	read(siteDir, "pages/templates", all)
 	read(siteDir, "content", func(name string) bool { return path.Base(path.Dir(name)) == "messages" })
 	read("testdata/site", "content", all)
 	return out

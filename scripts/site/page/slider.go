@@ -8,8 +8,8 @@ import (
 
 	"github.com/yuin/goldmark/v2/ast"
 
-	"kaenlog/scripts/site/guide"
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/guide"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // labelWithUnit matches a label such as "Session timeout (s)".

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestASliderListsItsNotesWithoutScripts_CI(t *testing.T) {

@@ -7,13 +7,13 @@ import (
 	"slices"
 	"sync"
 
-	"kaenlog/scripts/site/excerpt"
-	"kaenlog/scripts/site/guide"
-	"kaenlog/scripts/site/level"
-	"kaenlog/scripts/site/manual"
-	"kaenlog/scripts/site/preset"
-	"kaenlog/scripts/site/program"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/excerpt"
+	"kaenlog/scripts/site/content/guide"
+	"kaenlog/scripts/site/content/level"
+	"kaenlog/scripts/site/content/manual"
+	"kaenlog/scripts/site/content/preset"
+	"kaenlog/scripts/site/content/program"
+	"kaenlog/scripts/site/content/source"
 )
 
 // Sources is a repository whose scripts have been played. That takes longer than

@@ -5,8 +5,8 @@ import (
 	"io"
 	"slices"
 
-	"kaenlog/scripts/site/guide"
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/guide"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 // StepList selects what ListSteps writes.

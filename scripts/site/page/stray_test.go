@@ -3,7 +3,7 @@ package page
 import (
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestMarksThatWouldBeShownAsTypedAreRefused_CI(t *testing.T) {

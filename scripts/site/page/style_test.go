@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/site/source"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
+	"kaenlog/scripts/site/content/source"
 )
 
 // paperColours returns the page background of each colour scheme. The contrast of all tokens is
@@ -28,7 +28,8 @@ func paperColours(t *testing.T) (light, dark string) {
 
 func TestStylesUseTokensOnly(t *testing.T) {
 	var files []string
-	for _, dir := range []string{"css", "ui/css"} {
+	for _, dir := range []string{"pages/css", "pages/audit", "pages/http", "pages/inspector",
+		"pages/progress", "pages/search", "pages/workshop", "ui/css"} {
 		found, err := filepath.Glob(filepath.Join(siteDir, dir, "*.css"))
 		if err != nil || len(found) == 0 {
 			t.Fatal(dir, found, err)

@@ -10,7 +10,7 @@ import (
 	"github.com/yuin/goldmark/v2/ast"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/messages"
+	"kaenlog/scripts/site/content/messages"
 )
 
 // valuePath locates a value in a run: demo:section.line[index].name,id.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/source"
 )
 
 // The files that Render returns besides the pages of the course.

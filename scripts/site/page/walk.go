@@ -13,7 +13,7 @@ import (
 	"github.com/yuin/goldmark/v2/util"
 
 	"kaenlog/engine/demo"
-	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/content/markdown"
 )
 
 func (d *document) parse(src string) {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // TestTheManifestHasTheColoursOfThePages: a program's window begins in the colour of its pages.

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/guide"
-	"kaenlog/scripts/site/source"
+	"kaenlog/scripts/site/content/guide"
+	"kaenlog/scripts/site/content/source"
+	"kaenlog/scripts/site/pack/archive"
 )
 
 // whatIfs returns the golden output of a guide's what-ifs as gzip in base64, or "" if it has none.

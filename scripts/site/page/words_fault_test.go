@@ -4,8 +4,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/scripts/site/source"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
+	"kaenlog/scripts/site/content/source"
 )
 
 func TestQuestionsWithoutTheirAnswerAreRefused_CI(t *testing.T) {

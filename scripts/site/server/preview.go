@@ -15,7 +15,7 @@ const (
 	// PreviewDir is the folder of the files that only a preview has. Their names carry no hash.
 	PreviewDir = "preview/"
 
-	// statusFile tells site/js/preview.js how far the build is.
+	// statusFile tells site/pages/preview.js how far the build is.
 	statusFile = PreviewDir + "status.json"
 
 	// buildingHeader makes site/runtime/loader.js ask again. The server does not hold the request

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/pack/output"
 )
 
 // built makes a folder that holds a built site, with its manifest.

@@ -2,7 +2,7 @@
 
 /** @import { Page } from "@playwright/test" */
 
-/** One search that plays every history, and needs no remedy. As in scripts/bench/audit.go. */
+/** One search that plays every history, and needs no remedy. As in scripts/check/bench/audit.go. */
 const SETTINGS = `replication.factor=3
 min.insync.replicas=2
 auto.offset.reset=earliest

@@ -1,5 +1,5 @@
 // node bench-edge.js demo|slowest
-// Times the edge worker that was built in EDGE. Prints the row as JSON for scripts/bench.
+// Times the edge worker that was built in EDGE. Prints the row as JSON for scripts/check/bench.
 
 import { fetchUnpooled, start } from "../edge/edge.js";
 

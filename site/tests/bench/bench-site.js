@@ -1,6 +1,6 @@
 // node bench-site.js [MEASUREMENT] [--smallest]
 // Measures a learner's waits in Chromium, on the site in DIST. Prints the rows as JSON for
-// scripts/bench or, without an argument, the names of the measurements. With only --smallest
+// scripts/check/bench or, without an argument, the names of the measurements. With only --smallest
 // (see scale.js), it prints the rows of them all by name.
 
 import { chromium } from "@playwright/test";
@@ -21,7 +21,7 @@ import { firstPress, slowProxy } from "./slow-network.js";
 import { unaskedBytes } from "./weight.js";
 
 /**
- * As in scripts/bench/results.go.
+ * As in scripts/check/bench/results.go.
  * @typedef {{ what: string, unit: string, values: number[], goal?: number,
  *   goalRatio?: number }} Row
  */

@@ -1,6 +1,6 @@
 // DIST=SITE node bench-workshop.js
 // Times the workshop's pages in Chromium, each in a new browser. Prints the rows as JSON for
-// scripts/bench.
+// scripts/check/bench.
 
 import { chromium } from "@playwright/test";
 

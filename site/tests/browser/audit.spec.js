@@ -1,8 +1,8 @@
-// "Check my settings". The verdicts themselves are tested in engine/audit.
+// "Check my settings". The verdicts themselves are tested in engine/tool/audit.
 
 import { expect } from "@playwright/test";
 
-import { EXAMPLES } from "../../js/audit/examples.js";
+import { EXAMPLES } from "../../pages/audit/examples.js";
 import { PASTE, TOPIC, openAudit } from "../support/audit.js";
 import { violations } from "../support/axe.js";
 import { misfits } from "../support/fit.js";

@@ -1,8 +1,8 @@
-// Writes the records that compat.spec.js reads. See scripts/compat/README.md.
+// Writes the records that compat.spec.js reads. See scripts/check/compat/README.md.
 
 import { expect } from "@playwright/test";
 
-import { EXAMPLES } from "../../js/audit/examples.js";
+import { EXAMPLES } from "../../pages/audit/examples.js";
 import {
   guessesOn, lessonsOn, openPlace, pagesWithGuesses, recordSolved, settingsLinkOn, storageOf,
   toJSON,

@@ -1,4 +1,4 @@
-// The workshop programs that a release saved or put into a link still open. scripts/compat checks
+// The workshop programs that a release saved or put into a link still open. scripts/check/compat checks
 // the judge's verdicts. See site/docs/compatibility.md.
 
 import { expect } from "@playwright/test";

@@ -12,7 +12,7 @@ import { text } from "../support/messages.js";
 const NAME = "00000000000000000000.log";
 /** What klog produce-demo --dir wrote. Its batch at offset 10 begins at byte 1004. */
 const segment = readFileSync(
-  new URL(`../../../scripts/compat/testdata/v1/demo/produce/${NAME}`, import.meta.url));
+  new URL(`../../../scripts/check/compat/testdata/v1/demo/produce/${NAME}`, import.meta.url));
 const t = (key, values) => text("en", key, values);
 const INTACT = t("files.intact", { size: 1415 });
 

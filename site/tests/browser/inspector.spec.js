@@ -12,7 +12,7 @@ import { pattern, text } from "../support/messages.js";
 
 const NAME = "00000000000000000000.log";
 const folder = fileURLToPath(
-  new URL("../../../scripts/compat/testdata/v1/demo/produce/", import.meta.url));
+  new URL("../../../scripts/check/compat/testdata/v1/demo/produce/", import.meta.url));
 const segment = readFileSync(join(folder, NAME));
 const damaged = Buffer.from(segment);
 damaged[600] ^= 1; // in the third batch, which starts at byte 502

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 
 import { expect } from "@playwright/test";
 
-import { h } from "../../ui/dom.js";
+import { h } from "../../ui/base/dom.js";
 import { elementCode } from "../../ui/embed-this/code.js";
 import { readLesson } from "../../ui/source/lesson.js";
 import { EXAMPLE as INCIDENT } from "../support/incident.js";

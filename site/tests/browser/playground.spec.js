@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { shareLink } from "../../ui/share-link.js";
+import { shareLink } from "../../ui/base/share-link.js";
 import { unfold } from "../support/chapter.js";
 import { download } from "../support/download.js";
 import { listen, test } from "../support/fixture.js";

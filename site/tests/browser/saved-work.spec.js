@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { shareLink } from "../../ui/share-link.js";
+import { shareLink } from "../../ui/base/share-link.js";
 import { openChapter } from "../support/chapter.js";
 import { replayWith, restoreStorage } from "../support/compat.js";
 import { test } from "../support/fixture.js";

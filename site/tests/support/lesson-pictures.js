@@ -2,14 +2,14 @@
 
 import { after } from "node:test";
 
-import { parseElement } from "../../cli/html.js";
+import { parseElement } from "../../cli/read/html.js";
 import { choosePicture, shapeOf } from "../../ui/cluster/choice.js";
 import { Overview } from "../../ui/cluster/overview/overview.js";
 import { ClockPlayhead } from "../../ui/cluster/playhead.js";
 import { Records } from "../../ui/cluster/records.js";
 import { rangeOf } from "../../ui/guide/plan.js";
 import { Slider } from "../../ui/guide/slider.js";
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { HEADLINE, keyEventOf } from "../../ui/player/key-event.js";
 import { Recording } from "../../ui/player/recording.js";
 import { commandsBefore } from "../../ui/session/cue.js";

@@ -2,7 +2,7 @@
 
 import { readFileSync, readdirSync } from "node:fs";
 
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 
 export function catalogue(lang) {
   const folder = new URL(`../../content/${lang}/messages/`, import.meta.url);

@@ -1,4 +1,4 @@
-// What the releases stored, one folder each in fixtures/. See scripts/compat/README.md.
+// What the releases stored, one folder each in fixtures/. See scripts/check/compat/README.md.
 
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

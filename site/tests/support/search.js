@@ -9,7 +9,7 @@ import { dist } from "./dist.js";
 /**
  * Returns the index in a search script: its one long string of base64.
  * @param {"en" | "th" | "manual"} which
- * @returns {Promise<import("../../js/search/corpus.js").Index>}
+ * @returns {Promise<import("../../pages/search/corpus.js").Index>}
  */
 export async function searchIndex(which) {
   const assets = join(dist, "assets");

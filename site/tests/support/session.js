@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 
-import { Controller } from "../../ui/controller.js";
+import { Controller } from "../../ui/base/controller.js";
 import { ScriptSession } from "../../ui/session/session.js";
 import { engine } from "./controls.js";
 import "./messages.js";

@@ -3,7 +3,7 @@
 import { basename } from "node:path";
 import { test } from "node:test";
 
-/** Each includes those before it. scripts/testtier has the same list for the Go tests. */
+/** Each includes those before it. scripts/check/testtier has the same list for the Go tests. */
 const TIERS = ["fast", "ci", "full", "exhaustive"];
 
 export const tier = process.env.TEST_TIER || "fast";

@@ -7,7 +7,7 @@ import { runInThisContext } from "node:vm";
 import { Judge } from "../../ui/workshop/judge.js";
 import { compile, goRuntimeScript } from "./probe.js";
 
-const testdata = new URL("../../../engine/internal/workshop/testdata/", import.meta.url);
+const testdata = new URL("../../../engine/tool/workshop/internal/judge/testdata/", import.meta.url);
 
 /**
  * Returns each level's starting program, named "start", and its test programs.

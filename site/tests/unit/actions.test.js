@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Actions } from "../../ui/actions.js";
-import { valueView } from "../../ui/batch-view.js";
-import { translator } from "../../ui/i18n.js";
+import { Actions } from "../../ui/connect/actions.js";
+import { valueView } from "../../ui/bytes/batch-view.js";
+import { translator } from "../../ui/base/i18n.js";
 import { ActionBar } from "../../ui/playground/action-bar.js";
 import "../support/controls.js";
 import "../support/messages.js";

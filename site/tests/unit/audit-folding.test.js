@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { foldLines } from "../../js/audit/folding.js";
+import { foldLines } from "../../pages/audit/folding.js";
 
 const range = (first, last) => ({ first, last });
 

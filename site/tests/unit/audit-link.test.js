@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { fragmentOf, readFragment } from "../../js/audit/link.js";
+import { fragmentOf, readFragment } from "../../pages/audit/link.js";
 
 const link = ["acks=${unknown}", "producer.retries=30"];
 const fragment = fragmentOf({ link, client: "spring" });

@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 
 import { Series } from "../../ui/cluster/charts/series.js";
 import { Timeline } from "../../ui/cluster/charts/timeline.js";
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
 import { loadEngine } from "../support/engine.js";
 import { text } from "../support/messages.js";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { Records } from "../../ui/cluster/records.js";
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
 import { accountOf, selectRecord } from "../../ui/player/selection.js";
 import { linesView } from "../../ui/playground/transcript.js";

@@ -3,8 +3,8 @@
 
 import assert from "node:assert/strict";
 
-import { findLessons } from "../../cli/page.js";
-import { QuoteBlocks } from "../../cli/quote-blocks.js";
+import { findLessons } from "../../cli/read/page.js";
+import { QuoteBlocks } from "../../cli/check/quote/quote-blocks.js";
 import { ciTest } from "../support/tier.js";
 
 const MARKDOWN = { isMarkdown: true, isCommonMark: true };

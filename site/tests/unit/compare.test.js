@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { compare, showInvisibles } from "../../ui/compare.js";
+import { compare, showInvisibles } from "../../ui/base/compare.js";
 import { golden } from "../support/dist.js";
 
-/** @import { Cause, Difference } from "../../ui/compare.js" */
+/** @import { Cause, Difference } from "../../ui/base/compare.js" */
 
 const encoder = new TextEncoder();
 

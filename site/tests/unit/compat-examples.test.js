@@ -1,5 +1,5 @@
 // Any example is also a preset, so its script is part of the key of a reader's work on an author's
-// page. scripts/compat/testdata has the scripts of each release.
+// page. scripts/check/compat/testdata has the scripts of each release.
 
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
@@ -7,7 +7,7 @@ import { basename } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import { checksum } from "../../ui/checksum.js";
+import { checksum } from "../../ui/base/checksum.js";
 import { adoptExampleWork } from "../../ui/saved/former-examples.js";
 import { linkedExample } from "../../ui/saved/migrations.js";
 import { examples } from "../support/scenarios.js";
@@ -17,7 +17,7 @@ const scripts = Object.fromEntries(
   examples.map(({ file, script }) => [basename(file, ".klog"), script]));
 globalThis.__KLOG_CONTENT__ = { examples: scripts };
 
-const testdata = fileURLToPath(new URL("../../../scripts/compat/testdata/", import.meta.url));
+const testdata = fileURLToPath(new URL("../../../scripts/check/compat/testdata/", import.meta.url));
 const released = globSync("v*/{scenarios,kafka-mode}/*.txtar", { cwd: testdata })
   .map((file) => ({
     file,

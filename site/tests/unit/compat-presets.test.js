@@ -1,5 +1,5 @@
 // An element without an id saves its reader's work under a checksum of its preset's script, goal,
-// controls and views. presets.json has those of each release. See scripts/compat/README.md.
+// controls and views. presets.json has those of each release. See scripts/check/compat/README.md.
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";

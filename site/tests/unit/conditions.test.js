@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { RunHistory } from "../../ui/cluster/overview/history.js";
 import { Overview } from "../../ui/cluster/overview/overview.js";
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
 import { describe } from "../../ui/stage/describe.js";
 import { Stage } from "../../ui/stage/stage.js";

@@ -7,7 +7,7 @@ import { test } from "node:test";
 
 import {
   controlNames, controlOf, initialFields, isSwitch,
-} from "../../ui/control-table.js";
+} from "../../ui/base/control-table.js";
 import { glyph } from "../../ui/stage/shapes.js";
 import "../support/controls.js";
 

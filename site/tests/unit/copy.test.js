@@ -10,7 +10,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { RECORD, applyPlan, planCopy } from "../../cli/copy-folder.js";
+import { RECORD, applyPlan, planCopy } from "../../cli/copy/copy-folder.js";
 import { runCommand } from "../support/command.js";
 import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";

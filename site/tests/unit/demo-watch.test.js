@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { finaleOf } from "../../ui/player/key-event.js";
 import { PACES } from "../../ui/player/pacing.js";
 import { Playhead } from "../../ui/player/playhead.js";

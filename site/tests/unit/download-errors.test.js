@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
 import { loadModule } from "../../runtime/loader.js";
-import { errorText } from "../../ui/error-text.js";
-import { translator } from "../../ui/i18n.js";
+import { errorText } from "../../ui/base/error-text.js";
+import { translator } from "../../ui/base/i18n.js";
 import { built } from "../support/deploy.js";
 import { pattern } from "../support/messages.js";
 import { empty, half, html, missing, serve, typed } from "../support/server.js";

@@ -5,10 +5,10 @@ import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { descendants, parseElement } from "../../cli/html.js";
-import { childrenOf } from "../../embed/frame-lesson.js";
+import { descendants, parseElement } from "../../cli/read/html.js";
+import { childrenOf } from "../../embed/iframe/frame-lesson.js";
 import { callPlayground } from "../../runtime/calls.js";
-import { h } from "../../ui/dom.js";
+import { h } from "../../ui/base/dom.js";
 import { elementCode, frameCode } from "../../ui/embed-this/code.js";
 import { currentEmbed } from "../../ui/embed-this/current.js";
 import { embedOf, outlinesOf, scriptsOf } from "../../ui/embed-this/lesson.js";

@@ -5,9 +5,9 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 
-import { checkEntryScripts } from "../../cli/entry-scripts.js";
-import { findLessons } from "../../cli/page.js";
-import { Report } from "../../cli/report.js";
+import { checkEntryScripts } from "../../cli/check/entry-scripts.js";
+import { findLessons } from "../../cli/read/page.js";
+import { Report } from "../../cli/check/report.js";
 import { runCommand } from "../support/command.js";
 import { makeFolder } from "../support/pack.js";
 import { ciTest } from "../support/tier.js";

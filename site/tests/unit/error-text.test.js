@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { klogError, serializeError } from "../../runtime/error.js";
-import { errorText, mainThreadNotice } from "../../ui/error-text.js";
-import { translator } from "../../ui/i18n.js";
+import { errorText, mainThreadNotice } from "../../ui/base/error-text.js";
+import { translator } from "../../ui/base/i18n.js";
 import { text } from "../support/messages.js";
 
 const url = "https://lessons.example/assets/klog.wasm?again=1#a/b";

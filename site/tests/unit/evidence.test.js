@@ -9,7 +9,7 @@ import { timeText } from "../../ui/evidence/clock.js";
 import { LogsPane } from "../../ui/evidence/logs-pane.js";
 import { readChart } from "../../ui/evidence/readings.js";
 import { groupsView } from "../../ui/evidence/tools.js";
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
 import "../support/controls.js";
 import { catalogue } from "../support/messages.js";

@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as turn } from "node:timers/promises";
 
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { Player } from "../../ui/player/player.js";
 import { GoalCheck } from "../../ui/playground/goal-check.js";
-import { showRefusal, showRun } from "../../ui/show-run.js";
+import { showRefusal, showRun } from "../../ui/connect/show-run.js";
 import { openSession } from "../support/session.js";
 
 const GOAL = "expect log-end=1..9\nsend cake\n";

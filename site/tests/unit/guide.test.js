@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { captionsOf } from "../../ui/guide/captions.js";
 import { Guide, SKIPPED } from "../../ui/guide/guide.js";
-import { LAYOUTS } from "../../ui/layouts.js";
+import { LAYOUTS } from "../../ui/base/layouts.js";
 import { noteAfter } from "../../ui/player/captions.js";
 
 const track = (first, bounds, ...commands) =>

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { hostedWorker } from "../../js/offline/registration.js";
+import { hostedWorker } from "../../pages/offline/registration.js";
 import { built, host } from "../support/deploy.js";
 import { broken, html, missing } from "../support/server.js";
 

@@ -9,7 +9,7 @@ const site = new URL("../../", import.meta.url);
 const WIDGETS = ["playground", "incident", "showcase", "demo", "workshop", "quote"];
 const COMMENT = /\/\*[^]*?\*\//g;
 
-const sources = new Map(["ui/", "js/", "embed/", "runtime/"]
+const sources = new Map(["ui/", "pages/", "embed/", "runtime/"]
   .flatMap((folder) =>
     readdirSync(new URL(folder, site), { recursive: true }).map((name) => folder + name))
   .filter((file) => /\.(m?js|ts)$/.test(file) && !file.includes("/examples/"))
@@ -47,7 +47,7 @@ for (const widget of WIDGETS) {
 }
 
 test("a session knows no DOM and no player", () => {
-  const drawing = /^ui\/(dom\.js|controls\.js|player|stage|cluster|guide)/;
+  const drawing = /^ui\/(base\/(dom|controls)\.js|player|stage|cluster|guide)/;
   assert.deepEqual(importsBetween(/^ui\/(session\/|(incident|workshop)\/session)/, drawing), []);
 });
 
@@ -56,14 +56,14 @@ test("the player knows no session, lesson or cluster", () => {
 });
 
 test("the files panel knows no widget, session, player or page", () => {
-  const others = new RegExp(`^js/|^ui/(${WIDGETS.join("|")}|session|player)/`);
+  const others = new RegExp(`^pages/|^ui/(${WIDGETS.join("|")}|session|player)/`);
   assert.deepEqual(importsBetween(/^ui\/files\//, others), []);
   // That module has the types of the engine's calls.
   assert.deepEqual(importsBetween(/^ui\/files\//, /^embed\/(?!klog\.mjs)/), []);
 });
 
 test("saved work knows nothing else, and alone uses the store", () => {
-  assert.deepEqual(importsBetween(/^ui\/saved\//, /^(?!ui\/saved\/|ui\/checksum)/), []);
+  assert.deepEqual(importsBetween(/^ui\/saved\//, /^(?!ui\/saved\/|ui\/base\/checksum)/), []);
   assert.deepEqual(importsBetween(/^(?!ui\/saved\/)/, /^ui\/saved\/storage/), []);
 });
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { describeEffect } from "../../ui/incident/effect.js";
 import { Recording } from "../../ui/player/recording.js";
 import "../support/controls.js";

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { parseElement } from "../../cli/html.js";
-import { incidentChildrenOf } from "../../embed/frame-incident.js";
-import { h } from "../../ui/dom.js";
+import { parseElement } from "../../cli/read/html.js";
+import { incidentChildrenOf } from "../../embed/iframe/frame-incident.js";
+import { h } from "../../ui/base/dom.js";
 import { elementCode, frameCode } from "../../ui/embed-this/code.js";
 import { Attempt } from "../../ui/incident/attempt.js";
 import { pointAt, unplayedGoals } from "../../ui/incident/goals.js";

@@ -42,7 +42,7 @@ afterEach(() => {
 function engineOf({ stage, workerURL = null, getModule = async () => module }) {
   Object.assign(globalThis, { origin: page, ...stage && { Worker: stage.Fake } });
   const files = { wasm: "klog.wasm", wasmSize: 1, wasmSha256: "00" };
-  // The function's text is what the bundler is for (scripts/site/bundle/host_test.go).
+  // The function's text is what the bundler is for (scripts/site/pack/bundle/host_test.go).
   const engine = createEngine({
     hostModule: /** @type {any} */ (hostModule), files, base, workerURL, getModule,
   });

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { droppedFiles } from "../../js/inspector/dropped-files.js";
-import { verdictOf } from "../../js/inspector/verdict.js";
+import { droppedFiles } from "../../pages/inspector/dropped-files.js";
+import { verdictOf } from "../../pages/inspector/verdict.js";
 import { text } from "../support/messages.js";
 
 const t = (key, values) => text("en", key, values);

@@ -1,4 +1,4 @@
-// Direct jumps change nothing but the speed: see scripts/site/toolchain/jumps.go.
+// Direct jumps change nothing but the speed: see scripts/site/pack/toolchain/jumps.go.
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { lanesPicture } from "../../ui/player/lanes.js";
 import { columnOf, lanesOf } from "../../ui/player/lanes-layout.js";
 import { Playhead } from "../../ui/player/playhead.js";

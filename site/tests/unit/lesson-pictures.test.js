@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 
-import { estimateWidth } from "../../cli/render-font.js";
+import { estimateWidth } from "../../cli/render/render-font.js";
 import { useEstimate } from "../../ui/stage/text.js";
 import { guides, sliderShots, stepShots } from "../support/lesson-pictures.js";
 import { readScene } from "../support/scene.js";

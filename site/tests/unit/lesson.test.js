@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { h } from "../../ui/dom.js";
+import { h } from "../../ui/base/dom.js";
 import { withSetup } from "../../ui/session/draft.js";
 import { readLesson, textOf } from "../../ui/source/lesson.js";
 import { sourceOf } from "../../ui/source/source.js";

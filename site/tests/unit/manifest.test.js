@@ -36,15 +36,15 @@ const checker = program.getTypeChecker();
 const typeNamed = (name) => checker.getDeclaredTypeOfSymbol(checker.tryGetMemberInModuleExports(
   name, checker.getSymbolAtLocation(program.getSourceFile(typesFile))));
 
-const SHARED = ["embed/component.js", "embed/fallback.js", "ui/controls.js", "ui/embed-this",
+const SHARED = ["embed/element/component.js", "embed/element/fallback.js", "ui/base/controls.js", "ui/embed-this",
   "ui/player"];
 /** The sources that draw each element. */
 const VIEWS = {
-  KlogDemo: { shared: [...SHARED, "embed/demo-card.js"], own: ["ui/demo"] },
+  KlogDemo: { shared: [...SHARED, "embed/element/demo-card.js"], own: ["ui/demo"] },
   KlogPlayground: { shared: SHARED, own: ["ui/playground", "ui/incident", "ui/sweeps", "ui/guide",
-    "ui/source", "ui/editor.js", "ui/lesson-report.js"] },
-  KlogQuote: { shared: ["ui/controls.js", "ui/player"],
-    own: ["embed/quote-component.js", "ui/quote"] },
+    "ui/source", "ui/base/editor.js", "ui/widget/lesson-report.js"] },
+  KlogQuote: { shared: ["ui/base/controls.js", "ui/player"],
+    own: ["embed/element/quote-component.js", "ui/quote"] },
 };
 
 test("the exports are the module's", () => {
@@ -91,7 +91,7 @@ for (const [prefix, { shared, own: views }] of Object.entries(VIEWS)) {
   test(`${tag}: events and states are those of the types, and the events are dispatched`, () => {
     const events = namesOf(element.events);
     assert.deepEqual(events, namesOf(typeNamed(`${prefix}EventMap`).getProperties()));
-    assert.deepEqual(events, matches(sourceOf("embed/events.js", ...shared, ...views),
+    assert.deepEqual(events, matches(sourceOf("embed/element/events.js", ...shared, ...views),
       /emit\((?:[\w.]+, )?"([\w-]+)"/g));
     assert.deepEqual(namesOf(element.cssStates),
       typeNamed(`${prefix}State`).types.map(({ value }) => value).sort());

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Search } from "../../js/search/rank.js";
+import { Search } from "../../pages/search/rank.js";
 import { searchIndex } from "../support/search.js";
 
 const index = await searchIndex("manual");

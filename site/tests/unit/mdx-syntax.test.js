@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { mdxRefusal } from "../../cli/mdx-syntax.js";
+import { mdxRefusal } from "../../cli/read/mdx-syntax.js";
 import { ACCEPTED, REFUSED } from "../support/mdx-cases.js";
 
 const refusalOf = (page, options) => mdxRefusal(page, page.indexOf("<klog-"), options);

@@ -16,8 +16,8 @@ const captures = (text, pattern) => [...text.matchAll(pattern)].map((match) => m
 // The generator checks that both languages have the same keys.
 const keys = Object.keys(catalogue("en"));
 const groups = new Set(keys.map((key) => key.split(".")[0]));
-const scripts = sources(["ui/", "js/", "embed/"], /\.m?js$/);
-const templates = sources(["templates/"], /\.html$/);
+const scripts = sources(["ui/", "pages/", "embed/"], /\.m?js$/);
+const templates = sources(["pages/templates/"], /\.html$/);
 
 /** Strings like "play.send", also outside t(): keys are chosen in conditions and kept in tables. */
 const literals = [

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 
-import { Moves } from "../../embed/moves.js";
+import { Moves } from "../../embed/element/moves.js";
 
 /** An element with three steps, which it knows once its view has opened. */
 function element({ fails = false } = {}) {

@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { OF_GROUP, OF_PRODUCER } from "../../ui/cluster/overview/client-menus.js";
 import { RunHistory } from "../../ui/cluster/overview/history.js";
 import { Overview } from "../../ui/cluster/overview/overview.js";
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
 import "../support/controls.js";
 import { loadEngine } from "../support/engine.js";

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { readMarkdown } from "../../cli/markdown.js";
-import { findLessons } from "../../cli/page.js";
-import { QuoteBlocks } from "../../cli/quote-blocks.js";
-import { readRST } from "../../cli/rst.js";
+import { readMarkdown } from "../../cli/read/markdown.js";
+import { findLessons } from "../../cli/read/page.js";
+import { QuoteBlocks } from "../../cli/check/quote/quote-blocks.js";
+import { readRST } from "../../cli/read/rst.js";
 
 const textsOf = ({ codeBlocks }) =>
   codeBlocks.map(({ lines }) => lines.map(({ text }) => text).join("\n"));

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { partLoader } from "../../js/parts.js";
-import { translator } from "../../ui/i18n.js";
+import { partLoader } from "../../pages/parts.js";
+import { translator } from "../../ui/base/i18n.js";
 import "../support/messages.js";
 
 const FILES = {

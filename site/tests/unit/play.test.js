@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { isOn } from "../../ui/attributes.js";
+import { isOn } from "../../ui/base/attributes.js";
 import { loadEngine } from "../support/engine.js";
 import { englishGolden, examples } from "../support/scenarios.js";
 import { ciTest } from "../support/tier.js";

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { NOTE_EXAMPLES } from "../../ui/player/kafka-notes.js";
-import { readShareLink, shareLink } from "../../ui/share-link.js";
+import { readShareLink, shareLink } from "../../ui/base/share-link.js";
 import { dedent } from "../../ui/source/lesson.js";
 import { sourceOf } from "../../ui/source/source.js";
 import "../support/controls.js";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { isRightGuess } from "../../js/predict.js";
+import { isRightGuess } from "../../pages/lesson/predict.js";
 
 test("every way to write the right number is right", () => {
   for (const [value, ...guesses] of [

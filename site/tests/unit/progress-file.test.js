@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
-import { summarize } from "../../js/progress-file/summary.js";
+import { summarize } from "../../pages/progress/summary.js";
 import { readCourseWork, writeCourseWork } from "../../ui/saved/course-work.js";
 import { formatFile, readFile } from "../../ui/saved/file.js";
 import { mergeWork } from "../../ui/saved/merge.js";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { nextPage } from "../../js/route.js";
+import { nextPage } from "../../pages/progress/route.js";
 import { Progress } from "../../ui/saved/progress.js";
 import { Store } from "../../ui/saved/storage.js";
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { parsePage } from "../../cli/html.js";
+import { parsePage } from "../../cli/read/html.js";
 import { blockText, findBlock } from "../../ui/quote/block.js";
 import { matchQuote } from "../../ui/quote/match.js";
 import { readSource } from "../../ui/quote/source.js";

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { klogError } from "../../runtime/error.js";
-import { translator } from "../../ui/i18n.js";
-import { importFailed, reloading, suggestsUpdate, withCure } from "../../ui/reload.js";
+import { translator } from "../../ui/base/i18n.js";
+import { importFailed, reloading, suggestsUpdate, withCure } from "../../ui/base/reload.js";
 import { host } from "../support/deploy.js";
 import { text } from "../support/messages.js";
 

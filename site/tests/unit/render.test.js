@@ -5,9 +5,9 @@ import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { estimateWidth } from "../../cli/render-font.js";
-import { pictureOf } from "../../cli/render-picture.js";
-import { loadAll } from "../../ui/lazy.js";
+import { estimateWidth } from "../../cli/render/render-font.js";
+import { pictureOf } from "../../cli/render/render-picture.js";
+import { loadAll } from "../../ui/base/lazy.js";
 import { runCommand } from "../support/command.js";
 import { text } from "../support/messages.js";
 import { makeFolder } from "../support/pack.js";

@@ -4,16 +4,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as turn } from "node:timers/promises";
 
-import { Actions } from "../../ui/actions.js";
+import { Actions } from "../../ui/connect/actions.js";
 import { Cluster } from "../../ui/cluster/cluster.js";
 import { gistOf, textOf } from "../../ui/cluster/legs.js";
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { headlineAfter } from "../../ui/player/key-event.js";
 import { readingMs } from "../../ui/player/pacing.js";
 import { Player } from "../../ui/player/player.js";
 import { GoalCheck } from "../../ui/playground/goal-check.js";
 import { verdictOf } from "../../ui/playground/verdict.js";
-import { showRun } from "../../ui/show-run.js";
+import { showRun } from "../../ui/connect/show-run.js";
 import { openSession } from "../support/session.js";
 
 const FRAME_MS = 100;

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { fetched } from "../../sw/fetched.js";
+import { fetched } from "../../pages/sw/fetched.js";
 import { built, courseOf, marked } from "../support/deploy.js";
 import { text } from "../support/messages.js";
 import { begunWith, edited, empty, half, html, serve } from "../support/server.js";

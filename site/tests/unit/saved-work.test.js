@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { checksum } from "../../ui/checksum.js";
+import { checksum } from "../../ui/base/checksum.js";
 import { fakeStorage, workIn } from "../support/storage.js";
 
 const KEY = "kaen-log playground /page id";

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Search } from "../../js/search/rank.js";
-import { distance, stem } from "../../js/search/words.js";
+import { Search } from "../../pages/search/rank.js";
+import { distance, stem } from "../../pages/search/words.js";
 import { queries, searchIndex } from "../support/search.js";
 import { ciTest } from "../support/tier.js";
 

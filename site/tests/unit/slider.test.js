@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { h } from "../../ui/dom.js";
+import { h } from "../../ui/base/dom.js";
 import { Slider } from "../../ui/guide/slider.js";
 import { textOf } from "../../ui/source/lesson.js";
 import { readSlider } from "../../ui/source/slider-markup.js";
@@ -16,7 +16,7 @@ import { SLIDER_LESSON } from "../support/slider.js";
 import { ciTest } from "../support/tier.js";
 
 test("the element reads a slider's notation as the site's build does", () => {
-  const file = new URL("../../../scripts/site/guide/testdata/notation.json", import.meta.url);
+  const file = new URL("../../../scripts/site/content/guide/testdata/notation.json", import.meta.url);
   const { values, notes, scripts } = JSON.parse(readFileSync(file, "utf8"));
   for (const [text, want] of Object.entries(values)) {
     assert.deepEqual(listValues(text), want ?? [], text);

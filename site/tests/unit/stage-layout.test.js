@@ -6,7 +6,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { Records } from "../../ui/cluster/records.js";
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
 import { arrangeBus } from "../../ui/stage/arrange/bus.js";
 import { arrangeCircles } from "../../ui/stage/arrange/circles.js";

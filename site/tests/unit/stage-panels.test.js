@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { Overview } from "../../ui/cluster/overview/overview.js";
 import { Records } from "../../ui/cluster/records.js";
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { Stage } from "../../ui/stage/stage.js";
 import "../support/controls.js";
 import "../support/messages.js";

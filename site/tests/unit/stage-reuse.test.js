@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { translator } from "../../ui/i18n.js";
+import { translator } from "../../ui/base/i18n.js";
 import { Stage } from "../../ui/stage/stage.js";
 import "../support/messages.js";
 import { record } from "../support/recordings.js";

@@ -6,7 +6,8 @@ import { test } from "node:test";
 
 const site = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, site), "utf8").replace(/\/\*[^]*?\*\//g, "");
-const styles = ["css/", "ui/css/"]
+const styles = ["pages/css/", "pages/audit/", "pages/http/", "pages/inspector/", "pages/progress/",
+  "pages/search/", "pages/workshop/", "ui/css/"]
   .flatMap((folder) => readdirSync(new URL(folder, site)).map((name) => folder + name))
   .filter((path) => !path.endsWith("tokens.css")).map((path) => [path, read(path)]);
 

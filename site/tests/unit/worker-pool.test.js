@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 
-import { playAuditTask as play } from "../../js/audit/call.js";
+import { playAuditTask as play } from "../../pages/audit/call.js";
 import { WorkerPool } from "../../runtime/worker-pool.js";
 
 const TASKS = [..."abcdefgh"];

@@ -1,6 +1,6 @@
 // Inside a producer: its batches, oldest first, and the records for which it has no room.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { partsOf } from "../stage/cast.js";
 import { grow, middleOf, rightOf } from "../stage/geometry.js";
 import { tintOf } from "../stage/marks.js";
@@ -140,7 +140,7 @@ function rowView(moment, batches, others, box) {
   const room = () => box.w + GAP - (first.length < batches.length ? MORE : 0);
   while (first.length > 0 && widthOf([...first, ...last]) > room() * CROWDING) first.pop();
   const scale = Math.min(room() / widthOf([...first, ...last]), 1);
-  /** @type {(cards: typeof first, left: number) => import("../dom.js").VNode[]} */
+  /** @type {(cards: typeof first, left: number) => import("../base/dom.js").VNode[]} */
   const draw = (cards, left) => cards.map(({ card, w }, i) => cardView(moment, card,
     { ...box, x: left + scale * widthOf(cards.slice(0, i)), w: scale * w - GAP }));
   return [draw(first, box.x),

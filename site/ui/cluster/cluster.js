@@ -1,14 +1,14 @@
 // The cluster view. It gives a player the overview and the clock, and a session Run.
 
-import { controlOf } from "../control-table.js";
-import { h } from "../dom.js";
+import { controlOf } from "../base/control-table.js";
+import { h } from "../base/dom.js";
 import { overviewControls } from "./controls.js";
 import { Runner } from "./runner.js";
 import { Settings } from "./settings.js";
 import { ClusterStage } from "./stage.js";
 import { ClockTransport } from "./transport.js";
 
-/** @import { Actions } from "../actions.js" */
+/** @import { Actions } from "../connect/actions.js" */
 /** @import { Player } from "../player/player.js" */
 /** @import { ScriptSession } from "../session/session.js" */
 /** @import { Context } from "../types.js" */

@@ -1,6 +1,6 @@
 // The faults and sliders that the overview may draw, and what pressing them does.
 
-import { controlOf } from "../control-table.js";
+import { controlOf } from "../base/control-table.js";
 
 /** @import { ClusterOptions } from "./cluster.js" */
 /** @import { Controls } from "./overview/overview.js" */

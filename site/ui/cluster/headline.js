@@ -1,6 +1,6 @@
 // The clock and the sentence of a Kafka-mode story, which is mostly the engine's headline.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { captionIn, clockText, narration, sentenceSize } from "../player/sentence.js";
 import { icon } from "../stage/marks.js";
 import { SILENCE, gistOf, textOf } from "./legs.js";

@@ -1,6 +1,6 @@
 // The longest that a producer's record has waited for its ack, to the scale of a slider's runs.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { middleOf } from "../stage/geometry.js";
 import { tintOf } from "../stage/marks.js";
 import { label, rect } from "../stage/shapes.js";

@@ -1,9 +1,9 @@
 // Run: asks the engine for more time whenever the playhead is about to run out, and applies the
 // reader's presses in between. A stretch of running is one task of the element's controller.
 
-import { IDLE } from "../controller.js";
+import { IDLE } from "../base/controller.js";
 import { END, stay } from "../session/cue.js";
-import { showRefusal } from "../show-run.js";
+import { showRefusal } from "../connect/show-run.js";
 import { ClockPacer } from "./clock-pacer.js";
 
 /** @import { PartialAnswer, PlaygroundAnswer, Refusal } from "../../runtime/internal.js" */

@@ -1,7 +1,7 @@
 // Draws Kafka mode's settings panel, once a reader has opened it.
 
-import { CODE, button } from "../controls.js";
-import { h } from "../dom.js";
+import { CODE, button } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { icon } from "../stage/marks.js";
 
 export { default as styles } from "./settings.css";

@@ -1,8 +1,8 @@
 // The state of Kafka mode's settings panel. The engine lists the settings, and turns a choice into
 // an edit.
 
-import { h } from "../dom.js";
-import { Lazy } from "../lazy.js";
+import { h } from "../base/dom.js";
+import { Lazy } from "../base/lazy.js";
 import { icon } from "../stage/marks.js";
 
 /** @import { PanelSetting } from "../../runtime/internal.js" */

@@ -1,6 +1,6 @@
 // The menu beside Run.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 
 /**
  * @param {import("../types.js").Translate} t

@@ -1,7 +1,7 @@
 // The two pictures of the cluster view: the overview, and the records of one partition.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { selectRecord } from "../player/selection.js";
 import { icon } from "../stage/marks.js";
 import { choosePicture, shapeOf } from "./choice.js";

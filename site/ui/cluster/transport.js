@@ -1,8 +1,8 @@
 // What stands under the picture of a Kafka-mode story: its headline, buttons, time axis, charts and
 // totals. It leaves any other story to the transport that it replaces.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { PAPER_WIDTH, Surface } from "../player/surface.js";
 import { tool, transportButtons } from "../player/transport.js";
 import { icon } from "../stage/marks.js";
@@ -15,7 +15,7 @@ import { HeadlineRow } from "./headline.js";
 import { textOf } from "./legs.js";
 import { speedMenu } from "./speed-menu.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Player } from "../player/player.js" */
 /** @import { Transport } from "../player/types.js" */
 /** @import { ClockPlayhead } from "./playhead.js" */

@@ -1,7 +1,7 @@
 // A demo's flags as an element's attributes set them, and as a command line.
 
 import { specOf } from "../../runtime/demos.js";
-import { attributeOf, isOn } from "../attributes.js";
+import { attributeOf, isOn } from "../base/attributes.js";
 
 /** @import { KlogDemoElement } from "../../embed/element.mjs" */
 /** @import { Lang } from "../types.js" */

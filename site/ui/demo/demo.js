@@ -4,12 +4,12 @@
 import { callDemo } from "../../runtime/calls.js";
 import { findDemo, specOf } from "../../runtime/demos.js";
 import { klogError, serializeError } from "../../runtime/error.js";
-import { attributeOf } from "../attributes.js";
-import { button } from "../controls.js";
-import { differenceText } from "../difference.js";
-import { h } from "../dom.js";
+import { attributeOf } from "../base/attributes.js";
+import { button } from "../base/controls.js";
+import { differenceText } from "../base/difference.js";
+import { h } from "../base/dom.js";
 import { EmbedPanel } from "../embed-this/panel.js";
-import { shorten, translator } from "../i18n.js";
+import { shorten, translator } from "../base/i18n.js";
 import { slide } from "../present/slide.js";
 import { NO_STEPS } from "../present/walks.js";
 import { flagsOf } from "./command.js";
@@ -20,7 +20,7 @@ import { anchorView, linesView } from "./output.js";
 import { compareOutput } from "./verdict.js";
 import { Watch } from "./watch.js";
 
-/** @import { DemoCard } from "../../embed/demo-card.js" */
+/** @import { DemoCard } from "../../embed/element/demo-card.js" */
 /** @import { KlogDemoElement } from "../../embed/element.mjs" */
 /** @import { CallOptions, DemoResult } from "../../embed/klog.mjs" */
 /** @import { Call, Context, DemoData, Lang, View } from "../types.js" */

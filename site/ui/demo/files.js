@@ -1,6 +1,6 @@
 // Opens the Files tab on a demo's run.
 
-import { FilesTab } from "../files-tab.js";
+import { FilesTab } from "../files/files-tab.js";
 
 /** @import { DemoResult } from "../../embed/klog.mjs" */
 /** @import { FilesContext } from "../files/files.js" */

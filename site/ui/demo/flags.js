@@ -1,8 +1,8 @@
 // The fields in which a reader edits a demo's flags.
 
-import { CODE } from "../controls.js";
-import { h } from "../dom.js";
-import { shorten } from "../i18n.js";
+import { CODE } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { shorten } from "../base/i18n.js";
 
 /** @import { Flag, Translate } from "../types.js" */
 

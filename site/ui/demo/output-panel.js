@@ -1,11 +1,11 @@
 // The Output tab of a demo: its sections or its exact text, in the page's language or in Thai.
 
-import { CODE, Disclosure, button, scroller, toggle } from "../controls.js";
-import { differenceView } from "../difference.js";
-import { h } from "../dom.js";
+import { CODE, Disclosure, button, scroller, toggle } from "../base/controls.js";
+import { differenceView } from "../base/difference.js";
+import { h } from "../base/dom.js";
 import { anchorView, hexDump, sectionsView } from "./output.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Lang, Translate } from "../types.js" */
 /** @import { Output } from "./verdict.js" */
 

@@ -1,10 +1,10 @@
 // Draws a demo's output: sentences that wrap, tables as tables, and hex dumps that scroll.
 
-import { showInvisibles } from "../compare.js";
-import { CODE, scroller } from "../controls.js";
-import { h } from "../dom.js";
+import { showInvisibles } from "../base/compare.js";
+import { CODE, scroller } from "../base/controls.js";
+import { h } from "../base/dom.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Line, Section } from "./verdict.js" */
 

@@ -1,8 +1,8 @@
 // What Watch and Files open for a demo's quote. Both repeat its run in the whole engine.
 
 import { callDemo } from "../../runtime/calls.js";
-import { h } from "../dom.js";
-import { translator } from "../i18n.js";
+import { h } from "../base/dom.js";
+import { translator } from "../base/i18n.js";
 import { filesTabOf } from "./files.js";
 import { linesView } from "./output.js";
 import { Watch } from "./watch.js";

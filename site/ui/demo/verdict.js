@@ -1,10 +1,10 @@
 // Compares a demo's run with its golden output, byte for byte.
 
-import { compare } from "../compare.js";
+import { compare } from "../base/compare.js";
 import { splitSections, alignLines } from "./sections.js";
 
 /** @import { DemoResult } from "../../embed/klog.mjs" */
-/** @import { Difference } from "../compare.js" */
+/** @import { Difference } from "../base/compare.js" */
 /** @import { DemoData, Lang } from "../types.js" */
 
 /**

@@ -1,15 +1,15 @@
 // The Watch tab of a demo or a quote: it plays one section at a time, above that section's lines.
 
-import { h } from "../dom.js";
-import { LAYOUTS } from "../layouts.js";
-import { LessonFrame } from "../lesson-frame.js";
+import { h } from "../base/dom.js";
+import { LAYOUTS } from "../base/layouts.js";
+import { LessonFrame } from "../widget/lesson-frame.js";
 import { Player } from "../player/player.js";
 import { tool } from "../player/transport.js";
 import { storyWalk } from "../present/walks.js";
 
 /** @import { DemoResult, Story } from "../../embed/klog.mjs" */
-/** @import { Child } from "../dom.js" */
-/** @import { FrameContext } from "../lesson-frame.js" */
+/** @import { Child } from "../base/dom.js" */
+/** @import { FrameContext } from "../widget/lesson-frame.js" */
 /** @import { Translate, Walk } from "../types.js" */
 
 /**

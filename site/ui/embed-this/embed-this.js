@@ -1,7 +1,7 @@
 // The content of the "Embed this" panel.
 
-import { h } from "../dom.js";
-import { copyBox } from "../export.js";
+import { h } from "../base/dom.js";
+import { copyBox } from "../base/export.js";
 import { elementCode, frameCode } from "./code.js";
 
 export { currentEmbed } from "./current.js";

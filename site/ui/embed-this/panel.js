@@ -1,7 +1,7 @@
 // The "Embed this" panel, whose content is loaded on demand.
 
-import { Disclosure } from "../controls.js";
-import { Lazy } from "../lazy.js";
+import { Disclosure } from "../base/controls.js";
+import { Lazy } from "../base/lazy.js";
 
 /** @import { Context, Translate } from "../types.js" */
 /** @import { Embed } from "./code.js" */

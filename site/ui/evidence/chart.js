@@ -2,7 +2,7 @@
 // no line hides another or needs a colour.
 
 import { lineChart, pointOf } from "../cluster/charts/line-chart.js";
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { clamp } from "../stage/geometry.js";
 import { DOTTED, label, line } from "../stage/shapes.js";
 import { measure } from "../stage/text.js";
@@ -10,7 +10,7 @@ import { timeText } from "./clock.js";
 import { valueText } from "./readings.js";
 
 /** @import { Axis } from "../cluster/charts/axis.js" */
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Point } from "../stage/geometry.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Frame } from "./evidence.js" */

@@ -2,8 +2,8 @@
 
 import { SECOND, axisOf } from "../cluster/charts/axis.js";
 import { ticksView } from "../cluster/charts/figure.js";
-import { Disclosure, table } from "../controls.js";
-import { h } from "../dom.js";
+import { Disclosure, table } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { Canvas } from "../stage/canvas.js";
 import { clamp } from "../stage/geometry.js";
 import { label } from "../stage/shapes.js";

@@ -1,8 +1,8 @@
 // The evidence card: what an operator could look at, at the playhead, in four tabs.
 
 import { secondOf } from "../cluster/clock-pacer.js";
-import { button } from "../controls.js";
-import { h } from "../dom.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { PAPER_WIDTH, Surface } from "../player/surface.js";
 import { ChartsPane } from "./charts-pane.js";
 import { LogsPane } from "./logs-pane.js";
@@ -10,7 +10,7 @@ import { groupsView, topicsView } from "./tools.js";
 
 /** @import { Layout } from "../cluster/charts/figure.js" */
 /** @import { ClockPacer } from "../cluster/clock-pacer.js" */
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Player } from "../player/player.js" */
 /** @import { Recording } from "../player/recording.js" */
 

@@ -1,8 +1,8 @@
 // The Logs tab: what the clients have logged up to the playhead, with the newest line last.
 
 import { countWhile } from "../cluster/charts/series.js";
-import { CODE, button } from "../controls.js";
-import { h } from "../dom.js";
+import { CODE, button } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { Canvas } from "../stage/canvas.js";
 import { icon } from "../stage/shapes.js";
 import { timeText } from "./clock.js";
@@ -64,7 +64,7 @@ export class LogsPane extends Canvas {
     const newestPage = Math.max(0, Math.floor(end / PAGE) - 1) * PAGE;
     this.first = this.isFollowing ? newestPage : Math.min(this.first, newestPage);
     const { first } = this;
-    /** @type {import("../dom.js").VNode[]} Rendering skips a line whose view is reused. */
+    /** @type {import("../base/dom.js").VNode[]} Rendering skips a line whose view is reused. */
     const views = this.keep("views", [recording, filter, clockMs], () => []);
     return this.keep("lines", [views, first, end], () => {
       if (end === 0) return h("p", { class: "evidence-empty" }, t("evidence.logs.empty"));

@@ -1,6 +1,6 @@
 // The menu at the end of the row of tabs.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { icon } from "../stage/shapes.js";
 
 /**

@@ -2,7 +2,7 @@
 
 import { durationText } from "../cluster/charts/axis.js";
 import { rateText } from "../cluster/charts/plots.js";
-import { commas } from "../i18n.js";
+import { commas } from "../base/i18n.js";
 import { historyOf } from "./history.js";
 import { compareNames } from "./order.js";
 

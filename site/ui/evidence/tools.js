@@ -1,11 +1,11 @@
 // The Groups and Topics tabs: what Kafka's two command-line tools would print at the playhead.
 
-import { CODE } from "../controls.js";
-import { h } from "../dom.js";
+import { CODE } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { columnsOf } from "./catalogue.js";
 import { compareNames } from "./order.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { State } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 

@@ -1,9 +1,9 @@
 // A segment's batches as blocks, each with what the damage has done to it.
 
-import { range } from "../batch-format.js";
-import { blockView } from "../block-view.js";
-import { h } from "../dom.js";
-import { commas } from "../i18n.js";
+import { range } from "../bytes/batch-format.js";
+import { blockView } from "../bytes/block-view.js";
+import { h } from "../base/dom.js";
+import { commas } from "../base/i18n.js";
 import { revealMarker } from "./reveal.js";
 
 /** @import { Recovery, RecoveryBatch } from "../../runtime/internal.js" */

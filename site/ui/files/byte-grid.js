@@ -1,9 +1,9 @@
 // A page of a segment's bytes. It is one tab stop, and pressing a byte flips a bit.
 
-import { fieldNameView, groupOf } from "../batch-view.js";
-import { CODE, button } from "../controls.js";
-import { h } from "../dom.js";
-import { shorten } from "../i18n.js";
+import { fieldNameView, groupOf } from "../bytes/batch-view.js";
+import { CODE, button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { shorten } from "../base/i18n.js";
 import { revealMarker } from "./reveal.js";
 
 /** @import { Recovery } from "../../runtime/internal.js" */

@@ -1,8 +1,8 @@
 // The panel of a card's Files tab: the files that a run has left, to read, damage and download.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { download } from "../export.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { download } from "../base/export.js";
 import { icon } from "../stage/shapes.js";
 import { OtherFile } from "./other-file.js";
 import { SegmentFile } from "./segment-file.js";

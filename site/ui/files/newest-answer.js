@@ -1,8 +1,8 @@
 // Asks the engine about something that may change faster than the engine answers.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { errorText } from "../error-text.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { errorText } from "../base/error-text.js";
 
 /** @import { CallOptions } from "../../embed/klog.mjs" */
 /** @import { Translate } from "../types.js" */

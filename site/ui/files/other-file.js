@@ -1,8 +1,8 @@
 // A file that is not a segment. It can be read, but not damaged.
 
 import { callInspect } from "../../runtime/calls.js";
-import { CODE } from "../controls.js";
-import { h } from "../dom.js";
+import { CODE } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { digitsOf } from "./byte-grid.js";
 import { NewestAnswer } from "./newest-answer.js";
 

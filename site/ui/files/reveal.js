@@ -1,6 +1,6 @@
 // Keeps the current item of a small scrolling box in view, without scrolling the page.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 
 /**
  * A marker for the inside of an item. It scrolls the item's box when it is first drawn, and

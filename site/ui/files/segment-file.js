@@ -1,9 +1,9 @@
 // A segment that the reader can damage, with what recovery would then keep.
 
 import { callRecovery } from "../../runtime/calls.js";
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { commas } from "../i18n.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { commas } from "../base/i18n.js";
 import { batchBlocksView } from "./batch-blocks.js";
 import { byteGridView } from "./byte-grid.js";
 import { DamagedFile } from "./damage.js";

@@ -1,6 +1,6 @@
 // Puts the engine's report of a recovery into words.
 
-import { range } from "../batch-format.js";
+import { range } from "../bytes/batch-format.js";
 
 /** @import { Recovery, RecoveryBatch } from "../../runtime/internal.js" */
 /** @import { Translate } from "../types.js" */

@@ -1,7 +1,7 @@
 // The guide that an author's steps make.
 
-import { checksum } from "../checksum.js";
-import { h } from "../dom.js";
+import { checksum } from "../base/checksum.js";
+import { h } from "../base/dom.js";
 import { commandsIn } from "../session/cue.js";
 import { isRejected } from "../session/runs.js";
 import { textOf } from "../source/lesson.js";

@@ -1,6 +1,6 @@
 // Turns a guide's steps into the sentence under a lesson's picture.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { sliderWriting, stepWriting } from "../source/writing.js";
 import { SKIPPED, plain } from "./guide.js";
 import { isSwitched } from "./plan.js";

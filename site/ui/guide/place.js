@@ -1,6 +1,6 @@
 // Where a session's script and a player's playhead are among a guide's tracks.
 
-import { nameOfStep } from "../control-table.js";
+import { nameOfStep } from "../base/control-table.js";
 
 /** @import { Target } from "./guide.js" */
 /** @import { Track } from "./plan.js" */

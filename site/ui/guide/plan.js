@@ -5,7 +5,7 @@ import { HEADLINE } from "../player/key-event.js";
 /** @import { SliderPlan } from "./slider.js" */
 
 /**
- * A guide as scripts/site/guide compiles it, which explains the fields.
+ * A guide as scripts/site/content/guide compiles it, which explains the fields.
  * @typedef {object} Plan
  * @property {PlanStep[]} steps
  * @property {Track[]} tracks

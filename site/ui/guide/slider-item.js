@@ -1,6 +1,6 @@
 // The last item of a guide's list: its slider.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { describeValues } from "../source/slider-notation.js";
 import { sliderWriting } from "../source/writing.js";
 import { plain } from "./guide.js";

@@ -1,12 +1,12 @@
 // The items of a guide's list: a button, any guess, and what happened.
 
-import { button, toggle } from "../controls.js";
-import { h } from "../dom.js";
+import { button, toggle } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { stepWriting } from "../source/writing.js";
 import { icon } from "../stage/marks.js";
 import { SKIPPED, plain } from "./guide.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Writing } from "../source/writing.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Guide, StepState } from "./guide.js" */

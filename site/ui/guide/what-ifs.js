@@ -5,7 +5,7 @@
 
 /** @typedef {{ script: string, expected: Uint8Array, story: Range }} WhatIf */
 
-/** Heads each transcript in the text that scripts/site/guide writes. */
+/** Heads each transcript in the text that scripts/site/content/guide writes. */
 const HEADING = /^-- .* --\n/m;
 
 /**

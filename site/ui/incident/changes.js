@@ -1,11 +1,11 @@
 // The list of what the reader can change, under the hints.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { icon } from "../stage/shapes.js";
 import { BULB } from "./icons.js";
 import { hasEdit, labelText } from "./markup.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Parts } from "./layout.js" */
 /** @import { Change, Choice } from "./markup.js" */
 

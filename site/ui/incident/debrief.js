@@ -1,16 +1,16 @@
 // The result of a replay, and what a solved incident reveals.
 
-import { CODE, scroller } from "../controls.js";
-import { h } from "../dom.js";
+import { CODE, scroller } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { playgroundPage } from "../player/kafka-notes.js";
-import { shareLink } from "../share-link.js";
+import { shareLink } from "../base/share-link.js";
 import { asWritten } from "../source/writing.js";
 import { icon } from "../stage/shapes.js";
 import { quotedNames, storedChoiceText } from "./choice-text.js";
 import { labelText } from "./markup.js";
 
-/** @import { Disclosure } from "../controls.js" */
-/** @import { Child } from "../dom.js" */
+/** @import { Disclosure } from "../base/controls.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { EmbedPanel } from "../embed-this/panel.js" */
 /** @import { Parts } from "./layout.js" */
 /** @import { Replay } from "./session.js" */

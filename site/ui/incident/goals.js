@@ -1,6 +1,6 @@
 // An incident's goals, as they stand at the playhead.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { timeText } from "../evidence/clock.js";
 import { icon } from "../stage/shapes.js";
 

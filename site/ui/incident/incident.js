@@ -3,9 +3,9 @@
 import { klogError } from "../../runtime/error.js";
 import { secondOf } from "../cluster/clock-pacer.js";
 import { Evidence } from "../evidence/evidence.js";
-import { Hints } from "../hints.js";
-import { translator } from "../i18n.js";
-import { lessonReporter, withoutSteps } from "../lesson-report.js";
+import { Hints } from "../widget/hints.js";
+import { translator } from "../base/i18n.js";
+import { lessonReporter, withoutSteps } from "../widget/lesson-report.js";
 import { Player } from "../player/player.js";
 import { Recording } from "../player/recording.js";
 import { Surface } from "../player/surface.js";

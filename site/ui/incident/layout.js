@@ -1,8 +1,8 @@
 // Arranges an incident: its alert and goals, the picture and the evidence, and then the changes.
 // Once it is solved, the debrief takes the place of the alert and the changes.
 
-import { Disclosure, button, notSavedView } from "../controls.js";
-import { h } from "../dom.js";
+import { Disclosure, button, notSavedView } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { EmbedPanel } from "../embed-this/panel.js";
 import { asWritten } from "../source/writing.js";
 import { icon } from "../stage/shapes.js";
@@ -12,7 +12,7 @@ import { choiceNames } from "./choice-text.js";
 import { explanationView, resultView, takeAwayView } from "./debrief.js";
 import { testBarView } from "./test-bar.js";
 
-/** @import { Child, VNode } from "../dom.js" */
+/** @import { Child, VNode } from "../base/dom.js" */
 /** @import { Context, RecordedRun, Translate } from "../types.js" */
 /** @import { Choice, IncidentSource } from "./markup.js" */
 /** @import { IncidentSession, Replay } from "./session.js" */
@@ -26,7 +26,7 @@ import { testBarView } from "./test-bar.js";
  * @property {{ isUnsaved: boolean }} work
  * @property {import("./attempt.js").Attempt} attempt
  * @property {IncidentSession} session
- * @property {import("../hints.js").Hints} hints
+ * @property {import("../widget/hints.js").Hints} hints
  * @property {import("../player/player.js").Player} player
  * @property {{ view(): Child }} runBar
  * @property {{ view(): Child }} evidence

@@ -2,7 +2,7 @@
 // them. It needs no DOM, so that `kaen-log check` reads a file exactly as a browser reads the page.
 
 import { chartNames } from "../evidence/catalogue.js";
-import { shorten } from "../i18n.js";
+import { shorten } from "../base/i18n.js";
 import { dedent, descendants, namesIn, partsOf, textOf } from "../source/lesson.js";
 
 /** @import { Content, Lesson, Markup } from "../source/lesson.js" */

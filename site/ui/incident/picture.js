@@ -4,14 +4,14 @@
 import { brokersView, rowsView } from "../cluster/overview/brokers.js";
 import { assignmentsView, groupView } from "../cluster/overview/clients.js";
 import { Overview } from "../cluster/overview/overview.js";
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { curve, detour, middleOf, rightOf } from "../stage/geometry.js";
 import { arrow, glyph, label, line, rect } from "../stage/shapes.js";
 import { arrangeForOperator } from "./picture-layout.js";
 
 /** @import { ProducerSeat } from "../cluster/overview/layout.js" */
 /** @import { Frame, Scene } from "../cluster/overview/overview.js" */
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 
 /** Only consumers write to these partitions. */
 const DEAD_LETTERS = /-dlt-\d+$/;

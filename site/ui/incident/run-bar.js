@@ -4,15 +4,15 @@
 import { SECOND } from "../cluster/charts/axis.js";
 import { ClockPacer, secondOf } from "../cluster/clock-pacer.js";
 import { speedMenu } from "../cluster/speed-menu.js";
-import { button } from "../controls.js";
-import { h } from "../dom.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { timeText } from "../evidence/clock.js";
 import { Scrubber, trackView } from "../player/scrubber.js";
 import { Surface } from "../player/surface.js";
 import { icon } from "../stage/shapes.js";
 import { BELL } from "./icons.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Player } from "../player/player.js" */
 
 const SPEEDS = [1, 2, 5, 10, 30];

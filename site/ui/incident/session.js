@@ -2,8 +2,8 @@
 // the engine applies them, replays the script and judges the result. It knows no DOM and no player.
 
 import { klogError } from "../../runtime/error.js";
-import { IDLE } from "../controller.js";
-import { translator } from "../i18n.js";
+import { IDLE } from "../base/controller.js";
+import { translator } from "../base/i18n.js";
 import { resultOf } from "../session/runs.js";
 import { areSameChoices } from "./attempt.js";
 import { overLimitText, quotedNames } from "./choice-text.js";

@@ -1,11 +1,11 @@
 // The bar that sticks to the window's foot: the button that tests the reader's changes, their
 // count, and a line that says whether the goals and charts know of them yet.
 
-import { button, statusLine, stopButton } from "../controls.js";
-import { h } from "../dom.js";
+import { button, statusLine, stopButton } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { overLimitText } from "./choice-text.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Parts } from "./layout.js" */
 
 /** @typedef {Pick<Parts, "t" | "context" | "attempt" | "session">} Uses */

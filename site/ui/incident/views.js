@@ -6,7 +6,7 @@ import { Incident } from "./incident.js";
 import styles from "./incident.css";
 import playerStyles from "./player.css";
 
-/** @import { Views } from "../../embed/session.js" */
+/** @import { Views } from "../../embed/load/session.js" */
 
 /** @type {(views: Views) => Views} */
 export const withIncident = (views) => ({

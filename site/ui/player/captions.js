@@ -2,7 +2,7 @@
 
 import { readingMs } from "./pacing.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Beat } from "./beats.js" */
 /** @import { Timing } from "./pacing.js" */
 

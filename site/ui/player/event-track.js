@@ -1,11 +1,11 @@
 // The whole story on the scrubber: ticks for its commands, and markers for past faults.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { clamp } from "../stage/geometry.js";
 import { chipOf, glyph, rect } from "../stage/marks.js";
 import { Scrubber, trackView } from "./scrubber.js";
 
-/** @import { VNode } from "../dom.js" */
+/** @import { VNode } from "../base/dom.js" */
 /** @import { Player } from "./player.js" */
 
 /** @typedef {{ from: number, view: VNode }} Mark it shows once the playhead is past from */

@@ -1,13 +1,13 @@
 // What stands under a story that plays from event to event: a sentence, buttons and the lanes.
 
-import { h } from "../dom.js";
-import { Lazy } from "../lazy.js";
+import { h } from "../base/dom.js";
+import { Lazy } from "../base/lazy.js";
 import { EventTrack } from "./event-track.js";
 import { sentenceView } from "./sentence.js";
 import { PAPER_WIDTH, Surface } from "./surface.js";
 import { transportButtons } from "./transport.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Player } from "./player.js" */
 /** @import { Transport } from "./types.js" */
 

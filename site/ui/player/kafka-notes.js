@@ -1,7 +1,7 @@
 // What Kafka would have done differently. A note stays from its step until the next note, or until
 // the reader closes it: one press may play several steps, and the outcome may come later.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { tool } from "./transport.js";
 
 /** @import { Player } from "./player.js" */

@@ -27,7 +27,7 @@ function lastingKeysOf(events) {
 }
 
 /**
- * scripts/site/guide makes the same choice, to check and list the course's steps.
+ * scripts/site/content/guide makes the same choice, to check and list the course's steps.
  * @template {StoryEvent} Event
  * @param {Event[]} events
  * @param {string} name an author's choice: "KIND" is the last of that kind, and "KIND N" the Nth

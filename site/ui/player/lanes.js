@@ -1,6 +1,6 @@
 // The timeline: a lane for each actor, and a column for each event up to the playhead.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { around, between } from "../stage/geometry.js";
 import { arrow, chip, chipWidth, glyph, hatch, label, line, rect } from "../stage/marks.js";
 import { DASHED } from "../stage/shapes.js";
@@ -9,7 +9,7 @@ import {
   CHIP_SIZE, MARGIN, columnOf, lanesOf, leftOf, nearest, spread, take,
 } from "./lanes-layout.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Point } from "../stage/geometry.js" */
 /** @import { Column, Lane } from "./lanes-layout.js" */
 /** @import { Player } from "./player.js" */

@@ -1,9 +1,9 @@
 // Plays a story: a picture, a sentence and a transport, all following one playhead. Every widget
 // contains this one player, and may give it another picture, pacer or transport.
 
-import { h } from "../dom.js";
-import { LAYOUTS } from "../layouts.js";
-import { Lazy } from "../lazy.js";
+import { h } from "../base/dom.js";
+import { LAYOUTS } from "../base/layouts.js";
+import { Lazy } from "../base/lazy.js";
 import { Stage } from "../stage/stage.js";
 import { EventPacer } from "./event-pacer.js";
 import { EventTransport, lanesSurface } from "./event-transport.js";
@@ -20,8 +20,8 @@ import { tracksOf } from "./tracks.js";
 
 /** @import { Story } from "../../embed/klog.mjs" */
 /** @import { BriefStep } from "../../runtime/internal.js" */
-/** @import { Child } from "../dom.js" */
-/** @import { Layout } from "../layouts.js" */
+/** @import { Child } from "../base/dom.js" */
+/** @import { Layout } from "../base/layouts.js" */
 /** @import { Guess } from "../stage/emphasis.js" */
 /** @import { Fault } from "../stage/stage.js" */
 /** @import { Translate } from "../types.js" */

@@ -1,10 +1,10 @@
 // What a player shows above its transport: the picture, and the sentence under it.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { STANDARD_HEIGHT } from "../stage/layout.js";
 import { PAPER_WIDTH } from "./surface.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Player, ViewOptions } from "./player.js" */
 
 /** @typedef {(player: Player, options: ViewOptions, width: number, height: number) => Child} Box */

@@ -1,11 +1,11 @@
 // The scrubber of every player: a playhead on a track, over a picture that its caller draws. An
 // unseen range input serves the keyboard and screen readers. The pointer has the whole picture.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { clamp } from "../stage/geometry.js";
 import { rect } from "../stage/shapes.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 
 /**
  * Where the track is in its picture. A line hangs from the playhead down to `bottom`.

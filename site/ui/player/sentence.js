@@ -1,6 +1,6 @@
 // The story's clock, and one sentence about the current event or the selected record.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { icon, measure } from "../stage/marks.js";
 
 /** @import { Translate } from "../types.js" */

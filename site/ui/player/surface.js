@@ -1,8 +1,8 @@
 // A box that the player redraws by itself, without rendering the element around it.
 
-import { h, render } from "../dom.js";
+import { h, render } from "../base/dom.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 
 /** @type {Set<Surface>} those that wait to be measured */
 const pending = new Set();

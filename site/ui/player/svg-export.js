@@ -1,13 +1,13 @@
 // The stage and the timeline as SVG files that need no style sheet. It uses no DOM, so that the
 // page's downloads and `kaen-log render` write the same files.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { describe } from "../stage/describe.js";
 import { label, measure, rect } from "../stage/marks.js";
 import { stripView } from "./lanes.js";
 import { MARGIN, columnOf, leftOf, take } from "./lanes-layout.js";
 
-/** @import { Child, VNode } from "../dom.js" */
+/** @import { Child, VNode } from "../base/dom.js" */
 /** @import { Player } from "./player.js" */
 
 /**

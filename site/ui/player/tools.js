@@ -1,9 +1,9 @@
 // The player's less used controls: its speed, the downloads, and the state as text.
 
-import { button, select } from "../controls.js";
-import { h, render } from "../dom.js";
-import { download } from "../export.js";
-import { languageOf } from "../i18n.js";
+import { button, select } from "../base/controls.js";
+import { h, render } from "../base/dom.js";
+import { download } from "../base/export.js";
+import { languageOf } from "../base/i18n.js";
 import { describe } from "../stage/describe.js";
 import { icon } from "../stage/marks.js";
 import { SPEEDS, getSpeed, setSpeed } from "./speed.js";

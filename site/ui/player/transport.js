@@ -1,7 +1,7 @@
 // Back, Play and Next.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { icon } from "../stage/marks.js";
 
 /** @import { Player } from "./player.js" */

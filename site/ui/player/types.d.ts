@@ -1,6 +1,6 @@
 // The parts that a player is given.
 
-import type { Child } from "../dom.js";
+import type { Child } from "../base/dom.js";
 import type { Stage } from "../stage/stage.js";
 import type { Playhead } from "./playhead.js";
 import type { Recording } from "./recording.js";

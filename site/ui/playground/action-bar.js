@@ -3,14 +3,14 @@
 
 import {
   choicesOf, controlNames, controlOf, givesWayToSettings, initialFields, isSwitch,
-} from "../control-table.js";
-import { button, select, toggle } from "../controls.js";
-import { h } from "../dom.js";
+} from "../base/control-table.js";
+import { button, select, toggle } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { icon } from "../stage/marks.js";
 import { menuOf } from "./menus.js";
 import { hasStage } from "./shows.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Uses } from "./types.js" */
 
 /** How many tools a narrow bar and a wide one show without folding, and a wide one if it folds. */

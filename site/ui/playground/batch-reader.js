@@ -1,7 +1,7 @@
 // The bytes of the selected batch and of the newest one, as they are at the playhead.
 
 import { callBatch } from "../../runtime/calls.js";
-import { IDLE } from "../controller.js";
+import { IDLE } from "../base/controller.js";
 
 /** @import { ReplicaPlace, StoredBatch } from "../../runtime/internal.js" */
 /** @import { Player } from "../player/player.js" */

@@ -1,14 +1,14 @@
 // The bytes of the selected batch, with the button that flips one, and those of the newest batch.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { card } from "../frame.js";
-import { Lazy } from "../lazy.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { card } from "./frame.js";
+import { Lazy } from "../base/lazy.js";
 
 /** @import { BatchReader } from "./batch-reader.js" */
 /** @import { Uses } from "./types.js" */
 
-export const lazyBatchView = new Lazy(() => import("../batch-view.js"));
+export const lazyBatchView = new Lazy(() => import("../bytes/batch-view.js"));
 
 /**
  * @param {Uses<"t" | "context">} parts

@@ -2,9 +2,9 @@
 
 import { callPlay } from "../../runtime/calls.js";
 import { klogError } from "../../runtime/error.js";
-import { CODE, Disclosure, button, statusLine, stopButton } from "../controls.js";
-import { h } from "../dom.js";
-import { download } from "../export.js";
+import { CODE, Disclosure, button, statusLine, stopButton } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { download } from "../base/export.js";
 
 /** @import { Uses } from "./types.js" */
 

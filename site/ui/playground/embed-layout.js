@@ -1,6 +1,6 @@
 // Arranges a playground in an author's page: all of its views, one under another.
 
-import { frame } from "../frame.js";
+import { frame } from "./frame.js";
 import { hasStage } from "./shows.js";
 
 /** @import { Panels } from "./panels.js" */

@@ -1,6 +1,6 @@
 // The example scripts, and their menu.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 
 /** @import { Uses } from "./types.js" */
 

@@ -1,11 +1,11 @@
 // Arranges an exercise of the course: what the reader reads and presses, and the picture with its
 // verdict. css/exercise.css puts them side by side in a wide window.
 
-import { h } from "../dom.js";
-import { frame } from "../frame.js";
+import { h } from "../base/dom.js";
+import { frame } from "./frame.js";
 import { hasStage } from "./shows.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Panels } from "./panels.js" */
 
 /**

@@ -1,9 +1,9 @@
 // An exercise's words: its task, the hints, and the solution on request.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { card } from "../frame.js";
-import { Hints, helpNote, revealHelp } from "../hints.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { card } from "./frame.js";
+import { Hints, helpNote, revealHelp } from "../widget/hints.js";
 import { lineAfter } from "../session/cue.js";
 import { asWritten } from "../source/writing.js";
 

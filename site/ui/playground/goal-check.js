@@ -2,8 +2,8 @@
 // player knows of it, so the script, the verdict and the next press are as they would be without.
 // A script that meets the goal plays on to its ending: the end of the check, or else its own.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { HEADLINE } from "../player/key-event.js";
 import { PACES } from "../player/pacing.js";
 

@@ -1,7 +1,7 @@
 // The front page opens in motion: it plays the commands that come before its guide's first step.
 // This only moves the playhead, so nothing is run, saved or announced.
 
-import { placementOf } from "../layouts.js";
+import { placementOf } from "../base/layouts.js";
 
 /** @import { Player } from "../player/player.js" */
 

@@ -1,8 +1,8 @@
 // Arranges a playground as a lesson: one large picture, its sentence, and the golden output.
 
-import { frame } from "../frame.js";
+import { frame } from "./frame.js";
 import { longestCaption, promptOf } from "../guide/captions.js";
-import { LessonFrame } from "../lesson-frame.js";
+import { LessonFrame } from "../widget/lesson-frame.js";
 
 /** @import { Panels } from "./panels.js" */
 

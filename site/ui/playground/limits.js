@@ -1,5 +1,5 @@
 // The engine's limits on a script, for refusing a link before the editor lays out its text, which
-// can take half a minute. They are MaxScriptBytes and MaxCommands in engine/internal/play/syntax.
+// can take half a minute. They are MaxScriptBytes and MaxCommands in engine/internal/syntax.
 
 const MAX_BYTES = 2 ** 20;
 const MAX_COMMANDS = 10_000;

@@ -2,7 +2,7 @@
 
 import { linkedExample } from "../saved/migrations.js";
 import { withSetup } from "../session/draft.js";
-import { readShareLink, withoutShare } from "../share-link.js";
+import { readShareLink, withoutShare } from "../base/share-link.js";
 import { exceedsScriptLimits } from "./limits.js";
 
 /** @import { Uses } from "./types.js" */

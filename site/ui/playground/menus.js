@@ -1,7 +1,7 @@
 // The items of the menus beside a playground's buttons.
 
-import { range } from "../batch-format.js";
-import { choicesOf, initialFields } from "../control-table.js";
+import { range } from "../bytes/batch-format.js";
+import { choicesOf, initialFields } from "../base/control-table.js";
 
 /**
  * Returns each item's value, and its label if that differs; undefined for a field that is typed.

@@ -1,17 +1,17 @@
 // The views and the controls of a playground. Each of its layouts puts some of them into a frame.
 
-import { button, failureView, notSavedView, statusLine, stopButton } from "../controls.js";
-import { differenceView } from "../difference.js";
-import { h } from "../dom.js";
+import { button, failureView, notSavedView, statusLine, stopButton } from "../base/controls.js";
+import { differenceView } from "../base/difference.js";
+import { h } from "../base/dom.js";
 import { EmbedPanel } from "../embed-this/panel.js";
-import { copyBox } from "../export.js";
-import { card } from "../frame.js";
+import { copyBox } from "../base/export.js";
+import { card } from "./frame.js";
 import { AuthorGuide } from "../guide/author-guide.js";
 import { stageGuessOf } from "../guide/step-list.js";
-import { placementOf } from "../layouts.js";
-import { Lazy } from "../lazy.js";
+import { placementOf } from "../base/layouts.js";
+import { Lazy } from "../base/lazy.js";
 import { fullScreenButton } from "../present/full-screen-button.js";
-import { shareLink } from "../share-link.js";
+import { shareLink } from "../base/share-link.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { SelectedBytes, newestView } from "./bytes.js";
 import { Downloads } from "./downloads.js";
@@ -20,7 +20,7 @@ import { PrintStandIn } from "./print-stand-in.js";
 import { hasStage, stepsRun } from "./shows.js";
 import { Transcript } from "./transcript.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Evidence } from "../evidence/evidence.js" */
 /** @import { ViewOptions } from "../player/player.js" */
 /** @import { BatchReader } from "./batch-reader.js" */
@@ -36,7 +36,7 @@ import { Transcript } from "./transcript.js";
  */
 
 const lazyActionBar = new Lazy(() => import("./action-bar.js"));
-const lazyEditor = new Lazy(() => import("../editor.js"));
+const lazyEditor = new Lazy(() => import("../base/editor.js"));
 
 export class Panels {
   #transcript;

@@ -1,18 +1,18 @@
 // <klog-playground>: a session, a player, and the controls, steps and exercise around them.
 
-import { Actions } from "../actions.js";
-import { h } from "../dom.js";
+import { Actions } from "../connect/actions.js";
+import { h } from "../base/dom.js";
 import { AuthorGuide } from "../guide/author-guide.js";
 import { captionsOf } from "../guide/captions.js";
 import { guides } from "../guide/guide.js";
-import { translator } from "../i18n.js";
-import { chooseLayout, placementOf } from "../layouts.js";
-import { lessonReporter, withoutSteps } from "../lesson-report.js";
+import { translator } from "../base/i18n.js";
+import { chooseLayout, placementOf } from "../base/layouts.js";
+import { lessonReporter, withoutSteps } from "../widget/lesson-report.js";
 import { Player } from "../player/player.js";
 import { ElementWork, addressOf } from "../saved/element-work.js";
 import { END, at, lineAfter, stay } from "../session/cue.js";
 import { ScriptSession } from "../session/session.js";
-import { showRefusal, showRun } from "../show-run.js";
+import { showRefusal, showRun } from "../connect/show-run.js";
 import { BatchReader } from "./batch-reader.js";
 import { lazyBatchView } from "./bytes.js";
 import { embedLayout, sweepsLayout } from "./embed-layout.js";

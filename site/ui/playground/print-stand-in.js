@@ -2,14 +2,14 @@
 
 import { callPlayground } from "../../runtime/calls.js";
 import { isKlogError } from "../../runtime/error.js";
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { Player } from "../player/player.js";
 import { paperPicture } from "../player/scene.js";
 import { commandsIn } from "../session/cue.js";
 import { isRejected } from "../session/runs.js";
 import { hasStage, waitsForReader } from "./shows.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Uses } from "./types.js" */
 
 /** The page draws one picture at a time, so that a reader's press waits for one at most. */

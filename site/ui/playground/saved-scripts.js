@@ -1,8 +1,8 @@
 // The saved script that a playground opens with, and the offers to open the reader's other ones.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { OtherScripts } from "../other-scripts.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { OtherScripts } from "../widget/other-scripts.js";
 import { SNAPSHOTS_OFF } from "../saved/migrations.js";
 import { withSetup } from "../session/draft.js";
 

@@ -1,7 +1,7 @@
 // A playground's steps for a clicker, and its slide.
 
-import { CODE } from "../controls.js";
-import { h } from "../dom.js";
+import { CODE } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { slide } from "../present/slide.js";
 import { guideWalk, storyWalk } from "../present/walks.js";
 import { commandsIn } from "../session/cue.js";

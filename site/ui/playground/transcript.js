@@ -1,15 +1,15 @@
 // The expected transcript with its verdict, and the text that the reader's script prints.
 
-import { Disclosure, button, scroller } from "../controls.js";
-import { differenceView } from "../difference.js";
-import { h } from "../dom.js";
-import { card } from "../frame.js";
-import { chooseLayout } from "../layouts.js";
+import { Disclosure, button, scroller } from "../base/controls.js";
+import { differenceView } from "../base/difference.js";
+import { h } from "../base/dom.js";
+import { card } from "./frame.js";
+import { chooseLayout } from "../base/layouts.js";
 import { icon } from "../stage/marks.js";
 import { confirmation, exampleOf } from "./examples.js";
 import { stepsRun } from "./shows.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Uses } from "./types.js" */
 

@@ -1,6 +1,6 @@
 // The parts of a playground. A helper names those that it uses.
 
-import type { Actions } from "../actions.js";
+import type { Actions } from "../connect/actions.js";
 import type { Cluster } from "../cluster/cluster.js";
 import type { Guide } from "../guide/guide.js";
 import type { Player } from "../player/player.js";

@@ -1,8 +1,8 @@
 // Marks a run against the author's goal and expected output.
 
-import { compare } from "../compare.js";
-import { nameOfStep } from "../control-table.js";
-import { differenceText } from "../difference.js";
+import { compare } from "../base/compare.js";
+import { nameOfStep } from "../base/control-table.js";
+import { differenceText } from "../base/difference.js";
 
 /** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
 /** @import { Verdict } from "../session/types.js" */

@@ -1,8 +1,8 @@
 // The playground page: a header, the player, and a sidebar with the examples and the script.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { card, frame } from "../frame.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { card, frame } from "./frame.js";
 import { tool } from "../player/transport.js";
 import { fullScreenButton } from "../present/full-screen-button.js";
 import { isRejected } from "../session/runs.js";
@@ -10,7 +10,7 @@ import { icon } from "../stage/marks.js";
 import { confirmation, exampleOf, openExample } from "./examples.js";
 import { Modes } from "./modes.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Panels } from "./panels.js" */
 
 /** The examples that show until the reader asks for all. */

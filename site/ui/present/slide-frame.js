@@ -1,12 +1,12 @@
 // The layout of an element with `present`: the player, and one step under it.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { tool } from "../player/transport.js";
 import { fullScreenButton } from "./full-screen-button.js";
 
 export { default as styles } from "../css/slide.css";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Context, Translate, Walk } from "../types.js" */
 
 /**

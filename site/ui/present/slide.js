@@ -1,6 +1,6 @@
 // The slide of an element with `present`, which is loaded on demand.
 
-import { Lazy } from "../lazy.js";
+import { Lazy } from "../base/lazy.js";
 
 /** @import { Context, Translate } from "../types.js" */
 

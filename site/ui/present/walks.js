@@ -1,12 +1,12 @@
 // What next(), back() and seek() go through: a guide's steps, or else the story's own.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { sliderItem } from "../guide/slider-item.js";
 import { stepItems } from "../guide/step-list.js";
 import { keyEventOf } from "../player/key-event.js";
 import { PACES } from "../player/pacing.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Guide } from "../guide/guide.js" */
 /** @import { Player } from "../player/player.js" */
 /** @import { Event } from "../player/recording.js" */

@@ -1,11 +1,11 @@
 // Draws the bar of <klog-quote>. It is in the entry script, and so shows before any download.
 
-import { button, stopButton } from "../controls.js";
-import { h } from "../dom.js";
-import { translator } from "../i18n.js";
+import { button, stopButton } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { translator } from "../base/i18n.js";
 
-/** @import { Controller } from "../controller.js" */
-/** @import { Child } from "../dom.js" */
+/** @import { Controller } from "../base/controller.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Lang } from "../types.js" */
 
 /**

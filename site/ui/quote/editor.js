@@ -1,6 +1,6 @@
 // The field in which a reader changes a demo's command line, or a scenario's commands.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 
 /** @import { Translate } from "../types.js" */
 

@@ -1,9 +1,9 @@
 // The matching rule: whether a quote's pieces occur in an output, and where a stale one belongs.
 // The element and kaen-log check both judge with this file.
 
-import { compare } from "../compare.js";
+import { compare } from "../base/compare.js";
 
-/** @import { Cause } from "../compare.js" */
+/** @import { Cause } from "../base/compare.js" */
 /** @import { Piece } from "./pieces.js" */
 
 /** @typedef {{ start: number, end: number }} Range of the output's lines, without `end` */

@@ -1,6 +1,6 @@
 // Reads the quotes of the live page, and notices when it changes.
 
-import { translator } from "../i18n.js";
+import { translator } from "../base/i18n.js";
 import { markupOf } from "../source/markup.js";
 import { blockText, findBlock } from "./block.js";
 import { readSource } from "./source.js";

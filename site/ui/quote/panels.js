@@ -1,7 +1,7 @@
 // Draws what a quote shows under its bar: a difference, and the whole output.
 
-import { showInvisibles } from "../compare.js";
-import { h } from "../dom.js";
+import { showInvisibles } from "../base/compare.js";
+import { h } from "../base/dom.js";
 import { isCutShort } from "./transcript.js";
 import { mismatchNote } from "./verdict.js";
 

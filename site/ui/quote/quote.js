@@ -1,10 +1,10 @@
 // The view of <klog-quote>: it judges the quote, and draws the verdict and the panels under it.
 
 import { findDemo } from "../../runtime/demos.js";
-import { button, statusLine } from "../controls.js";
-import { h } from "../dom.js";
-import { translator } from "../i18n.js";
-import { panelProps, tabsView } from "../tabs.js";
+import { button, statusLine } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { translator } from "../base/i18n.js";
+import { panelProps, tabsView } from "../base/tabs.js";
 import { commandLineView, scriptView } from "./editor.js";
 import { QuotePage } from "./page.js";
 import { mismatchView, outputView } from "./panels.js";

@@ -3,11 +3,11 @@
 import { callPlay, callPlayground } from "../../runtime/calls.js";
 import { klogError } from "../../runtime/error.js";
 import { equipForReplay } from "../cluster/replay.js";
-import { h } from "../dom.js";
-import { FilesTab } from "../files-tab.js";
-import { translator } from "../i18n.js";
-import { LAYOUTS } from "../layouts.js";
-import { LessonFrame } from "../lesson-frame.js";
+import { h } from "../base/dom.js";
+import { FilesTab } from "../files/files-tab.js";
+import { translator } from "../base/i18n.js";
+import { LAYOUTS } from "../base/layouts.js";
+import { LessonFrame } from "../widget/lesson-frame.js";
 import { Player } from "../player/player.js";
 import { tool } from "../player/transport.js";
 

@@ -1,6 +1,6 @@
 // What the reader has done in one element: a script, guesses, hints, or an attempt at an incident.
 
-import { checksum } from "../checksum.js";
+import { checksum } from "../base/checksum.js";
 import {
   attemptKey, elementKey, guessKey, heldKey, helpKey, lastModeKey, modeKey, placeKey,
 } from "./keys.js";

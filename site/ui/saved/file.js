@@ -1,6 +1,6 @@
 // The progress file. site/docs/json.md describes its format.
 
-import { checksum } from "../checksum.js";
+import { checksum } from "../base/checksum.js";
 import { parseElementKey } from "./course-work.js";
 import { plainName } from "./learner.js";
 import { asObject, isEqual, parseJSON, parseProgress } from "./records.js";

@@ -3,7 +3,7 @@
 
 import { callPlayground } from "../../runtime/calls.js";
 import { klogError } from "../../runtime/error.js";
-import { IDLE } from "../controller.js";
+import { IDLE } from "../base/controller.js";
 import { END, at, stay } from "./cue.js";
 import { Draft, withSetup } from "./draft.js";
 import { PressQueue, asRefusal } from "./presses.js";

@@ -3,7 +3,7 @@
 import type {
   PartialAnswer, PlaygroundAnswer, PlaygroundEdit, Refusal,
 } from "../../runtime/internal.js";
-import type { Difference } from "../compare.js";
+import type { Difference } from "../base/compare.js";
 import type { Call, Context, Outcome, RecordedRun } from "../types.js";
 import type { Range } from "./cue.js";
 import type { ScriptStore } from "./draft.js";

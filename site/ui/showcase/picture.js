@@ -1,9 +1,9 @@
 // Draws the shop, with the same elements as its still picture in templates/home.html.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { icon } from "../stage/shapes.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Shop } from "./shop.js" */
 

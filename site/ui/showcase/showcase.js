@@ -1,17 +1,17 @@
 // The front page's running cluster. Its one button kills a broker and then brings it back. It runs
 // only while the reader can see it, and saves nothing, so every visit starts afresh.
 
-import { Actions } from "../actions.js";
+import { Actions } from "../connect/actions.js";
 // Importing runner.js itself would split the cluster's part, and make the chapters heavier.
 import { Runner } from "../cluster/index.js";
-import { button, statusLine } from "../controls.js";
-import { h } from "../dom.js";
-import { translator } from "../i18n.js";
+import { button, statusLine } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { translator } from "../base/i18n.js";
 import { Player } from "../player/player.js";
 import { tool } from "../player/transport.js";
 import { NO_STEPS } from "../present/walks.js";
 import { ScriptSession } from "../session/session.js";
-import { showRefusal, showRun } from "../show-run.js";
+import { showRefusal, showRun } from "../connect/show-run.js";
 import { shopView } from "./picture.js";
 import { sentenceOf, shopOf } from "./shop.js";
 

@@ -4,7 +4,7 @@ import { readSource } from "../source/source.js";
 import { Showcase } from "./showcase.js";
 import styles from "./showcase.css";
 
-/** @import { Views } from "../../embed/session.js" */
+/** @import { Views } from "../../embed/load/session.js" */
 
 /** @type {(views: Views) => Views} */
 export const withShowcase = (views) => ({

@@ -1,6 +1,6 @@
 // Reads an author's slot="slider", and finds the mistakes in it. It needs no DOM.
 
-import { shorten } from "../i18n.js";
+import { shorten } from "../base/i18n.js";
 import { dedent, descendants, namesIn, textOf } from "./lesson.js";
 import {
   MAX_REPEATS, MAX_VALUES, REPEAT_MARK, VALUE_MARK, listValues, selectValues,

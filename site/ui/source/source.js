@@ -2,9 +2,9 @@
 
 import { klogError } from "../../runtime/error.js";
 import { fetchFile } from "../../runtime/fetch-file.js";
-import { absolute } from "../attributes.js";
-import { controlNames, controlOf, menusFor } from "../control-table.js";
-import { shorten, translator } from "../i18n.js";
+import { absolute } from "../base/attributes.js";
+import { controlNames, controlOf, menusFor } from "../base/control-table.js";
+import { shorten, translator } from "../base/i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { hasUnsoundGuess, namesIn, readLesson } from "./lesson.js";

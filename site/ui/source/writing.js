@@ -1,8 +1,8 @@
 // The direction and language of an author's words. The element around them is left to right, in
 // Thai or English.
 
-import { languageTagOf } from "../i18n.js";
-import { labelOf, slotted } from "../slots.js";
+import { languageTagOf } from "../base/i18n.js";
+import { labelOf, slotted } from "../base/slots.js";
 
 /** @import { Markup } from "./lesson.js" */
 

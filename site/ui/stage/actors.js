@@ -1,6 +1,6 @@
 // Draws the actors: a card for each broker, and a circle with a few words for each client.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { brokerStatus } from "./broker-status.js";
 import { tileView } from "./clients.js";
 import { coordinatorOf, hostedCoordinator } from "./conditions.js";
@@ -12,7 +12,7 @@ import { DASHED, glyph, label, rect } from "./shapes.js";
 import { clientStatus, coordinatorTag, wordsView } from "./status.js";
 import { measure } from "./text.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Layout, Seat } from "./layout.js" */

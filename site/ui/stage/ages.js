@@ -1,13 +1,13 @@
 // The age of each record as a bar, against the topic's retention.ms.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { middleOf } from "./geometry.js";
 import { UNITS } from "./lessons.js";
 import { tintOf } from "./marks.js";
 import { DOTTED, label, rect } from "./shapes.js";
 import { limitsView } from "./sizes.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Recording, State } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */

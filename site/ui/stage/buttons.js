@@ -1,7 +1,7 @@
 // The real controls that lie over the picture: faults, cells, paging and the menu of partitions.
 
-import { button, select } from "../controls.js";
-import { h } from "../dom.js";
+import { button, select } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { at } from "./canvas.js";
 import { cellOf, copyAt } from "./cells.js";
 import { targetOf } from "./emphasis.js";
@@ -9,7 +9,7 @@ import { clamp } from "./geometry.js";
 import { BUTTON } from "./layout.js";
 import { icon, label } from "./shapes.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Guess } from "./emphasis.js" */
 /** @import { Box } from "./geometry.js" */

@@ -1,6 +1,6 @@
 // What the stage and the cluster's overview both need: a scale, and a cache of their parts.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { useFontOf } from "./text.js";
 
 /** A fitted picture is laid out for this width, if it has the height. */

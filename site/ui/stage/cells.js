@@ -1,6 +1,6 @@
 // The cells of a log: what each says about its record, and how a new or changed one appears.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { partsOf } from "./cast.js";
 import { isRemoved } from "./columns.js";
 import { ageOf } from "./lessons.js";

@@ -1,7 +1,7 @@
 // A producer's card, with the way from a key to its partition: hash, remainder, partition. One key
 // runs down the card. Several keys, and any on a narrow stage, have a line each.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { nextEvent, rowSetBy } from "./ahead.js";
 import { around, clamp, curve, middleOf, mix, rightOf } from "./geometry.js";
 import { CHAIN } from "./layout.js";
@@ -11,7 +11,7 @@ import { clientStatus, wordsView } from "./status.js";
 import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Event, State } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box, Point } from "./geometry.js" */

@@ -1,6 +1,6 @@
 // Draws the clients that are tiles, which say what each believes and has read.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { middleOf, rightOf } from "./geometry.js";
 import { tile } from "./groups.js";
 import { part } from "./parts.js";

@@ -1,6 +1,6 @@
 // Draws what the coordinator knows, and what happened outside Kafka.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { hostedCoordinator } from "./conditions.js";
 import { around, middleOf, rightOf } from "./geometry.js";
 import { generationText, stateChip } from "./groups.js";
@@ -9,7 +9,7 @@ import { glyph, label, line, rect } from "./shapes.js";
 import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Chip } from "./marks.js" */

@@ -1,12 +1,12 @@
 // A log's file drawn to scale: its whole batches, its damaged end, and the bytes that it has lost.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { middleOf } from "./geometry.js";
 import { tintOf } from "./marks.js";
 import { DASHED, DOTTED, hatch, label, rect } from "./shapes.js";
 import { limitsView } from "./sizes.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Event } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */

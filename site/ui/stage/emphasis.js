@@ -1,6 +1,6 @@
 // What a lesson points at: the subject of its key event, and the targets of a guess.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { copyAt } from "./cells.js";
 import { placeFlags } from "./flags.js";
 import { around, grow, middleOf, rightOf } from "./geometry.js";

@@ -1,6 +1,6 @@
 // Draws the groups' boxes, the shape of a tile, and a lone consumer's lists.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { chip, chipWidth, fitChip, tintOf } from "./marks.js";
 import { DASHED, DOTTED, glyph, label, rect } from "./shapes.js";
 import { wordsView } from "./status.js";

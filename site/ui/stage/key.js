@@ -1,6 +1,6 @@
 // The picture key: each mark, drawn as the stage draws it, with its meaning.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { verdictsOf } from "./cells.js";
 import { chosen, linkView } from "./chain.js";
 import { applicationFrame } from "./clients.js";
@@ -16,7 +16,7 @@ import { coordinatorTag, say } from "./status.js";
 import { markView } from "./strip.js";
 import { assignmentLine } from "./wires.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Tile } from "./groups.js" */
 /** @import { Words } from "./lessons.js" */

@@ -1,11 +1,11 @@
 // A group's lag as a heap of records for each partition. The stage and the overview both draw it.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { clamp, middleOf } from "./geometry.js";
 import { cellsView, partitionTint } from "./replica.js";
 import { label, line, rect } from "./shapes.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { State } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Cast } from "./cast.js" */

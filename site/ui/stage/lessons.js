@@ -1,6 +1,6 @@
 // The marks of single lessons: ages, the dedup window, an interrupted swap, a batch's size.
 
-import { HEADER_SIZE } from "../batch-format.js";
+import { HEADER_SIZE } from "../bytes/batch-format.js";
 import { label, rect } from "./shapes.js";
 
 /** @import { Translate } from "../types.js" */

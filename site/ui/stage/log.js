@@ -1,6 +1,6 @@
 // Draws the logs: their cells, batches and segments, and the axis of offsets.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { cellsView, copyAt } from "./cells.js";
 import { flagsView, placeFlags } from "./flags.js";
 import { noteView, windowView } from "./lessons.js";

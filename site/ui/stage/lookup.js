@@ -1,13 +1,13 @@
 // A segment drawn to scale under its index, with the jump and the scan of a lookup.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { elbow, overlap, rightOf } from "./geometry.js";
 import { DASHED, arrow, label, line, rect } from "./shapes.js";
 import { say, wordsView } from "./status.js";
 import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { State } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */

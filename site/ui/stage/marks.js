@@ -1,6 +1,6 @@
 // The marks that the stage and the lanes share: chips for events, cells for records, and flags.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { around } from "./geometry.js";
 import { DASHED, DOTTED, glyph, hatch, label, line, path, rect } from "./shapes.js";
 import { SQUEEZE, fit, measure } from "./text.js";
@@ -8,7 +8,7 @@ import { SQUEEZE, fit, measure } from "./text.js";
 export { CLIENT_ICONS, arrow, glyph, hatch, icon, label, line, rect } from "./shapes.js";
 export { fit, measure } from "./text.js";
 
-/** @import { VNode } from "../dom.js" */
+/** @import { VNode } from "../base/dom.js" */
 /** @import { Event, Recording } from "../player/recording.js" */
 /** @import { Box } from "./geometry.js" */
 

@@ -1,6 +1,6 @@
 // The messages on the stage: the one that travels, those that wait, and the last one dropped.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { along, around, between, distance, ease, grow, overlap, resample } from "./geometry.js";
 import { ARRIVES, chip, chipForms, chipHeight, chipOf, chipWidth, fitChip } from "./marks.js";
 import { spriteImage, spriteView } from "./motion.js";
@@ -8,7 +8,7 @@ import { part, reuse } from "./parts.js";
 import { arrow, line } from "./shapes.js";
 import { measure } from "./text.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Event } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box, Point } from "./geometry.js" */

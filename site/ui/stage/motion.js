@@ -1,9 +1,9 @@
 // What moves while an event takes effect. Each moving thing is a sprite: a small layer over the
 // still picture, which the browser moves or fades without painting anything again.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 
-/** @import { Child, VNode } from "../dom.js" */
+/** @import { Child, VNode } from "../base/dom.js" */
 /** @import { Point } from "./geometry.js" */
 /** @import { Log } from "./moment.js" */
 

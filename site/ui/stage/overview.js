@@ -1,6 +1,6 @@
 // A long log as one bar at the foot of the stage: the part in view, and how far a consumer has got.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { flagsOf, lineUp, positionFlag } from "./flags.js";
 import { clamp, rightOf } from "./geometry.js";
 import { flag } from "./marks.js";

@@ -1,6 +1,6 @@
 // The panel at the foot of the stage, which draws one quantity to scale.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { agesView } from "./ages.js";
 import { nextEvent, rowSetBy } from "./ahead.js";
 import { cutView } from "./cut.js";

@@ -3,9 +3,9 @@
 // A part is drawn from its arguments alone. While they stay equal it keeps its description, and
 // render() skips it. Each part is one group, so a part that changes never shifts its neighbours.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 
 /** @type {WeakMap<object, Map<string, { inputs: unknown[], value: any }>>} */
 const caches = new WeakMap();

@@ -1,11 +1,11 @@
 // The marks that the cluster's overview and the picture key share.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { around, middleOf, rightOf } from "./geometry.js";
 import { DASHED, glyph, label, path, rect } from "./shapes.js";
 import { measure } from "./text.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
 

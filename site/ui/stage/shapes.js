@@ -1,10 +1,10 @@
 // SVG shapes. A colour is the name of a token in tokens.css or picture-tokens.css.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { along, lengthOf } from "./geometry.js";
 import { SQUEEZE, fit, measure } from "./text.js";
 
-/** @import { VNode } from "../dom.js" */
+/** @import { VNode } from "../base/dom.js" */
 /** @import { Box, Point } from "./geometry.js" */
 
 /** Outlines on a grid of 24 by 24. */

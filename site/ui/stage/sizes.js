@@ -1,6 +1,6 @@
 // Batches drawn to scale, against the max bytes and min bytes of a fetch.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { nextEvent, rowSetBy } from "./ahead.js";
 import { lineUp } from "./flags.js";
 import { rightOf } from "./geometry.js";
@@ -10,7 +10,7 @@ import { say, wordsView } from "./status.js";
 import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { State } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */

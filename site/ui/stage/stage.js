@@ -4,7 +4,7 @@
 // the drawing. Each is kept until its input changes, so that most frames only move sprites
 // (motion.js). A new moment draws only the parts that differ (parts.js).
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { brokerView, clientView, coordinatorView, legendView } from "./actors.js";
 import { arrangeStory, needsExtras } from "./arrange/choose.js";
 import {

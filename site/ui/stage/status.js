@@ -1,6 +1,6 @@
 // The few words under each actor's name.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { hindranceOf } from "./conditions.js";
 import { around } from "./geometry.js";
 import { withoutNumber } from "./marks.js";

@@ -1,7 +1,7 @@
 // What a consumer knows, on its own strip in the columns of the log: a mark for each record that
 // it has been sent, and its position.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { flagsView, hang, positionFlag } from "./flags.js";
 import { middleOf, rightOf } from "./geometry.js";
 import { tintOf } from "./marks.js";

@@ -1,6 +1,6 @@
 // The wires between actors. None enters a card.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 import { along, around, lengthOf } from "./geometry.js";
 import { part } from "./parts.js";
 import { DASHED, DOTTED, arrow, glyph, line, rect } from "./shapes.js";

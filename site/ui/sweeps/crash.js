@@ -1,8 +1,8 @@
 // A power cut after each stage of a request, played with the settings of the playground around it.
 
-import { choicesOf } from "../control-table.js";
-import { table } from "../controls.js";
-import { h } from "../dom.js";
+import { choicesOf } from "../base/control-table.js";
+import { table } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { Recording } from "../player/recording.js";
 
 /** @import { Story } from "../../embed/klog.mjs" */

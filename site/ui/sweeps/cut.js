@@ -1,9 +1,9 @@
 // The recovery demo's log, cut at any byte.
 
-import { range } from "../batch-format.js";
-import { table } from "../controls.js";
-import { h } from "../dom.js";
-import { commas } from "../i18n.js";
+import { range } from "../bytes/batch-format.js";
+import { table } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { commas } from "../base/i18n.js";
 
 /** @import { CutShape, EveryCutShape } from "../../embed/klog.mjs" */
 /** @import { Translate } from "../types.js" */
@@ -45,7 +45,7 @@ export function cutAppend(t, rerun) {
 
   /** @param {CutShape} result */
   const bar = ({ read, found, appended, stop }) => {
-    /** @type {(bytes: number, state: string, label?: string) => import("../dom.js").Child} */
+    /** @type {(bytes: number, state: string, label?: string) => import("../base/dom.js").Child} */
     const piece = (bytes, state, label) => bytes > 0 && h("span",
       { "data-state": state, vars: { share: bytes / (size + appended.size) } }, label);
     return h("div", { class: "file-bar", "aria-hidden": true },

@@ -1,6 +1,6 @@
 // A lost request and a lost ack, each with and without idempotence.
 
-import { table } from "../controls.js";
+import { table } from "../base/controls.js";
 
 /** @import { ResendShape } from "../../embed/klog.mjs" */
 

@@ -1,9 +1,9 @@
 // Views that run an experiment over all of its cases, which one script cannot do.
 
 import { callExperiment, callPlay } from "../../runtime/calls.js";
-import { nameOfStep } from "../control-table.js";
-import { button, statusLine, stopButton } from "../controls.js";
-import { h } from "../dom.js";
+import { nameOfStep } from "../base/control-table.js";
+import { button, statusLine, stopButton } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { crashSweep } from "./crash.js";
 import { cutAppend, cutSweep } from "./cut.js";
 import { retrySweep } from "./retry.js";
@@ -12,7 +12,7 @@ export { default as styles } from "../css/sweeps.css";
 
 /** @import { ExperimentName, ExperimentResult, Story } from "../../embed/klog.mjs" */
 /** @import { BriefStep } from "../../runtime/internal.js" */
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Context, Translate } from "../types.js" */
 
 /**

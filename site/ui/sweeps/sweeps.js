@@ -1,9 +1,9 @@
 // The sweeps by name. Their views are loaded on demand.
 
-import { Lazy } from "../lazy.js";
+import { Lazy } from "../base/lazy.js";
 
 /** @import { BriefStep } from "../../runtime/internal.js" */
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Context, Translate } from "../types.js" */
 /** @typedef {(steps: BriefStep[] | null) => Child} SweepView */
 

@@ -1,6 +1,6 @@
 // Colours a program. This only looks at words: the judge alone says what a program means.
 
-import { h } from "../dom.js";
+import { h } from "../base/dom.js";
 
 /** Twice the largest program that the judge takes. A longer paste would make typing slow. */
 const MAX_COLOURED = 32 * 1024;
@@ -20,7 +20,7 @@ const TOKEN = new RegExp([
 /**
  * Returns the text, with an element around each token that has a colour.
  * @param {string} text
- * @returns {import("../dom.js").Child}
+ * @returns {import("../base/dom.js").Child}
  */
 export function coloured(text) {
   if (text.length > MAX_COLOURED) return text;

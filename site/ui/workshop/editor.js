@@ -1,8 +1,8 @@
 // The playground's editor for a program: with colours, indentation, and buttons that move a line.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { editorView } from "../editor.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { editorView } from "../base/editor.js";
 import { coloured } from "./colours.js";
 import { ICONS } from "./icons.js";
 import { breakLine, indent, lineAt, moveDown, moveUp, outdent, selectLine } from "./line-edits.js";

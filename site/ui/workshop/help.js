@@ -1,11 +1,11 @@
 // Two hints, and then the solution. The page has their text, and lends it through slots.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { Hints, helpNote, revealHelp } from "../hints.js";
-import { translator } from "../i18n.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { Hints, helpNote, revealHelp } from "../widget/hints.js";
+import { translator } from "../base/i18n.js";
 
-/** @import { Context } from "../hints.js" */
+/** @import { Context } from "../widget/hints.js" */
 /** @import { ElementWork } from "../saved/element-work.js" */
 
 export class Help {

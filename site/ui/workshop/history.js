@@ -1,9 +1,9 @@
 // The rows of a history, in a box that follows the playhead.
 
-import { CODE } from "../controls.js";
-import { h } from "../dom.js";
+import { CODE } from "../base/controls.js";
+import { h } from "../base/dom.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Row } from "./types.js" */
 

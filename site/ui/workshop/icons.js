@@ -1,6 +1,6 @@
 // The icons that only the workshop has, and that chapters therefore do not download.
 
-import { outlineIcon } from "../outline-icon.js";
+import { outlineIcon } from "../widget/outline-icon.js";
 
 export const ICONS = {
   up: outlineIcon("M12 20V5M6 11l6-6 6 6", 20),

@@ -1,13 +1,13 @@
 // The card with the reader's program: the editor, its tools, and the programs that are set aside.
 
-import { Disclosure, button, notSavedView } from "../controls.js";
-import { h } from "../dom.js";
-import { copyBox } from "../export.js";
-import { OtherScripts, offerView } from "../other-scripts.js";
-import { shareLink, withoutShare } from "../share-link.js";
+import { Disclosure, button, notSavedView } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { copyBox } from "../base/export.js";
+import { OtherScripts, offerView } from "../widget/other-scripts.js";
+import { shareLink, withoutShare } from "../base/share-link.js";
 import { ICONS } from "./icons.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Draft } from "./draft.js" */
 

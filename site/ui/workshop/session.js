@@ -1,8 +1,8 @@
 // Which verdict is current, and the search for the next one.
 
 import { isKlogError } from "../../runtime/error.js";
-import { Controller, IDLE } from "../controller.js";
-import { errorText } from "../error-text.js";
+import { Controller, IDLE } from "../base/controller.js";
+import { errorText } from "../base/error-text.js";
 
 /** @import { Call, Translate } from "../types.js" */
 /** @import { Judge } from "./judge.js" */

@@ -1,4 +1,4 @@
-// What the judge tells the page. engine/internal/workshop writes it, in page.go and picture/.
+// What the judge tells the page. engine/tool/workshop/internal/judge writes it, in page.go and picture/.
 
 /** A level, as the build has put it into its page. */
 export interface Level {

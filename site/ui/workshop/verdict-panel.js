@@ -1,7 +1,7 @@
 // The card with the verdict: its words, the player, and the history or the debrief.
 
-import { button, stopButton } from "../controls.js";
-import { h } from "../dom.js";
+import { button, stopButton } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { PACES } from "../player/pacing.js";
 import { Player } from "../player/player.js";
 import { icon } from "../stage/shapes.js";
@@ -9,7 +9,7 @@ import { historyView } from "./history.js";
 import { WorkshopPicture } from "./picture/picture.js";
 import { firstFaultOf, isFault, storyOf } from "./story.js";
 
-/** @import { Child } from "../dom.js" */
+/** @import { Child } from "../base/dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Shown, WorkshopSession } from "./session.js" */
 /** @import { Progress, Run } from "./types.js" */

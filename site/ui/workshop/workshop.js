@@ -1,11 +1,11 @@
 // A level of the workshop: the program on one side, and the verdict on the other.
 
-import { button } from "../controls.js";
-import { h } from "../dom.js";
-import { translator } from "../i18n.js";
-import { lessonReporter, withoutSteps } from "../lesson-report.js";
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
+import { translator } from "../base/i18n.js";
+import { lessonReporter, withoutSteps } from "../widget/lesson-report.js";
 import { ElementWork } from "../saved/element-work.js";
-import { readShareLink, withoutShare } from "../share-link.js";
+import { readShareLink, withoutShare } from "../base/share-link.js";
 import { Draft } from "./draft.js";
 import { ProgramEditor } from "./editor.js";
 import { Help } from "./help.js";

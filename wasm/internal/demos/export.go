@@ -5,8 +5,8 @@ package demos
 import (
 	"syscall/js"
 
-	"kaenlog/engine/democli"
-	"kaenlog/wasm/bridge"
+	"kaenlog/engine/tool/democli"
+	"kaenlog/wasm/internal/bridge"
 )
 
 // Export adds two functions to klog. Both take a command line, as ParseLine does, and reject with

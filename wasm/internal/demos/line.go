@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/democli"
+	"kaenlog/engine/tool/democli"
 	"kaenlog/wasm/internal/shell"
 )
 

@@ -6,7 +6,7 @@ package host
 import (
 	"syscall/js"
 
-	"kaenlog/wasm/bridge"
+	"kaenlog/wasm/internal/bridge"
 )
 
 // Object returns the global object klog, on which a module puts its functions. It creates that

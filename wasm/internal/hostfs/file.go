@@ -9,7 +9,7 @@ import (
 	"syscall/js"
 	"time"
 
-	"kaenlog/wasm/bridge"
+	"kaenlog/wasm/internal/bridge"
 )
 
 // file is a file that the host has open.

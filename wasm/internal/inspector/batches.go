@@ -9,9 +9,9 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/cli"
-	"kaenlog/engine/inspect"
 	"kaenlog/engine/scenario"
+	"kaenlog/engine/tool/cli"
+	"kaenlog/engine/tool/inspect"
 	"kaenlog/engine/vfs"
 )
 

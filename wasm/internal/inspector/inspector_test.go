@@ -14,12 +14,12 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/cli"
-	"kaenlog/engine/codec"
+	"kaenlog/engine/batch/codec"
 	"kaenlog/engine/scenario"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 	"kaenlog/wasm/internal/inspector"
 )
 

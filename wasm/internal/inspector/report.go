@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/cli"
-	"kaenlog/engine/codec"
-	"kaenlog/engine/inspect"
+	"kaenlog/engine/batch/codec"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/cli"
+	"kaenlog/engine/tool/inspect"
 )
 
 const (

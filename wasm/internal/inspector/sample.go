@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/cli"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/cli"
 )
 
 // sampleOrders are the batches of a sample; each order is a key and a value.

@@ -8,9 +8,9 @@ import (
 	"io"
 	"syscall/js"
 
-	"kaenlog/engine/cli"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
-	"kaenlog/wasm/bridge"
+	"kaenlog/wasm/internal/bridge"
 	"kaenlog/wasm/internal/demos"
 	"kaenlog/wasm/internal/hostfs"
 )

@@ -37,11 +37,11 @@ import (
 	"runtime"
 	"syscall/js"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/scenario"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/wasm/api"
-	"kaenlog/wasm/bridge"
+	"kaenlog/wasm/internal/bridge"
 	"kaenlog/wasm/internal/demos"
 	"kaenlog/wasm/internal/host"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"syscall/js"
 
-	"kaenlog/wasm/bridge"
+	"kaenlog/wasm/internal/bridge"
 	"kaenlog/wasm/internal/recovery"
 )
 

@@ -6,10 +6,10 @@ import (
 	"fmt"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/cli"
 	"kaenlog/engine/kerr"
-	"kaenlog/engine/layout"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/cli"
+	"kaenlog/engine/wire/layout"
 )
 
 // State says what the damage has done to a batch.

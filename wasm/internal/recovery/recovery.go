@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"path"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // These tests compare Recover with a scenario that sends the same records in the same batches,

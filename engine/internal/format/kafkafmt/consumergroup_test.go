@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// Kafka's own bytes are compared in scripts/referee/wire.
+// Kafka's own bytes are compared in scripts/check/referee/wire.
 var consumerGroupRecords = []ConsumerGroupRecord{
 	{Type: GroupEpochRecord, Group: "g", Epoch: 3, MetadataHash: -5},
 	{Type: TargetEpochRecord, Group: "g", Epoch: 3},

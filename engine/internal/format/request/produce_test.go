@@ -9,7 +9,7 @@ import (
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/wire"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestOnlyAnAcksOtherThan0HasAResponse(t *testing.T) {

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/internal/consumer/assignor"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/format/kafkafmt"
-	"kaenlog/engine/internal/play/assignor"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"

@@ -3,7 +3,7 @@ package control
 import (
 	"slices"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/narration"
 )
 

@@ -17,7 +17,7 @@
 //     special state, add a script to setups in playground/table_test.go.
 //
 // A control without places goes in the bar of buttons, and needs no JavaScript. Draw one with
-// onCluster in site/ui/cluster/overview, and list one with onStage in site/ui/actions.js.
+// onCluster in site/ui/cluster/overview, and list one with onStage in site/ui/connect/actions.js.
 // site/tests/unit/control-labels.test.js reports a missing label, icon or description.
 package control
 
@@ -25,7 +25,7 @@ import (
 	"slices"
 	"strconv"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/narration"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 // Append adds lines to a script, and ends it with a newline.

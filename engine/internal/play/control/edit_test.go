@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 func TestSwitchesAreReadFromTheParsedScript(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 // The first member that a control starts, and the line for the first consumer without a group.

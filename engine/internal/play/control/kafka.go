@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 func hasIdempotence(producer *syntax.Command) bool {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/syntax"
 )
 
 // Scope says whose setting a row of the panel is.

@@ -3,8 +3,8 @@ package control
 import (
 	"slices"
 
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/syntax"
 )
 
 // option is a switch that adds or removes an option.

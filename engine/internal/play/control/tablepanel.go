@@ -3,7 +3,7 @@ package control
 import (
 	"strconv"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 const offsetsReplicas = "offsets.topic.replication.factor"

@@ -1,8 +1,8 @@
 package control
 
 import (
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/syntax"
 )
 
 // switches rewrite the lines that a script already has.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 // The first transactional producer that a control starts.

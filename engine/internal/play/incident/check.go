@@ -3,7 +3,7 @@ package incident
 import (
 	"slices"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 // Place identifies a choice by its indexes in Incident.Changes.

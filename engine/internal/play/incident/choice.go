@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 // Choice edits the named lines of a script. A word such as @till in a line's comment names it. Each

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/play/run"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 )

@@ -9,7 +9,7 @@ import (
 	"fmt"
 
 	"kaenlog/engine/internal/play/control"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/narration"
 )
 

@@ -1,9 +1,9 @@
 package kafka
 
 import (
+	"kaenlog/engine/internal/consumer/assignor"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
-	"kaenlog/engine/internal/play/assignor"
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"

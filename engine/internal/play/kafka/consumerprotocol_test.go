@@ -8,7 +8,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // The times in the comments were observed on Kafka 4.1.0, with Java's consumer.

@@ -8,7 +8,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/run"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // play runs a script, and passes each event to observe. Any error fails the test, and so does an

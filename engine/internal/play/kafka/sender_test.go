@@ -12,7 +12,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // sendHistory is what expect cannot see of a Java producer.
@@ -84,7 +84,7 @@ func playSends(t *testing.T, script string) *sendHistory {
 }
 
 // refereeScripts holds the scripts that are also played on a real Kafka cluster.
-const refereeScripts = "../../../../scripts/referee/cluster/testdata/"
+const refereeScripts = "../../../../scripts/check/referee/cluster/testdata/"
 
 func TestSenderHasJavasBatchesEpochsAndCallbacks(t *testing.T) {
 	for _, c := range []struct{ name, log, callbacks string }{

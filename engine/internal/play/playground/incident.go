@@ -6,7 +6,7 @@ import (
 
 	"kaenlog/engine/internal/play/incident"
 	"kaenlog/engine/internal/play/run"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 )
 

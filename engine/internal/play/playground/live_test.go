@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 const three = "config mode=kafka replicas=3\n"

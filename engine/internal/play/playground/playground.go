@@ -9,7 +9,7 @@ import (
 
 	"kaenlog/engine/internal/play/control"
 	"kaenlog/engine/internal/play/run"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/textfile"

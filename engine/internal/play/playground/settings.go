@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/play/control"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"

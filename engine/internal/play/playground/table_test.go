@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/play/control"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 // setups are scripts such that each control can work after at least one.

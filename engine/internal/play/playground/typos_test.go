@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/play/run"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 const contentDir = "../../../../site/content/"

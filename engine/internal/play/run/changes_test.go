@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"kaenlog/engine/batch"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 type reportedBatch struct {

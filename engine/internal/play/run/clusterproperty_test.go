@@ -15,7 +15,7 @@ import (
 	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // clusterHistory draws commands that suit the cluster's state, and checks it after each one.

@@ -1,7 +1,7 @@
 package run
 
 import (
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/model"
 )
 

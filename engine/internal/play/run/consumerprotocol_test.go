@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 var (

@@ -14,7 +14,7 @@ import (
 
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/view/storytest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestEvidenceAgreesWithExpectHoweverWaitsAreSplit(t *testing.T) {

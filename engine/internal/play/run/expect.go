@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/transcript"
 )

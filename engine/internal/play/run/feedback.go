@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 // wording tells a miss. The English is a sentence with what is as {0}, and what is wanted as {1}.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestTheOutputLimitStopsACommandWhileItRuns_CI(t *testing.T) {

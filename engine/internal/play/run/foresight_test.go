@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // playWithin plays a script in Kafka mode with a low limit on operations, which is quick to reach.

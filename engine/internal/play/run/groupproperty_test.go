@@ -12,7 +12,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // groupHistory draws commands for members and the things around them.

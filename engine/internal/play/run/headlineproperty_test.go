@@ -10,7 +10,7 @@ import (
 
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/storytest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // These tests play random histories, and check the headline after every line and every second.

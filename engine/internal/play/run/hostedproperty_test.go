@@ -10,7 +10,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // hosted returns a survivable history whose groups live on the brokers. Their members commit only

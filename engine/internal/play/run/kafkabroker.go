@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/play/kafka"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"

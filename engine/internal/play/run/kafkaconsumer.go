@@ -7,8 +7,8 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/kafka"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/model"
 )
 

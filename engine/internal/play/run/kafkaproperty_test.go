@@ -19,7 +19,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 var errAcknowledgedLost = errors.New("an acknowledged record is lost")

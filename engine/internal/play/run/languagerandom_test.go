@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/fault"
-	"kaenlog/engine/internal/play/syntax"
-	"kaenlog/scripts/testtier"
+	"kaenlog/engine/internal/syntax"
+	"kaenlog/scripts/check/testtier"
 )
 
 func (w *scriptWriter) anyKafkaConfig() string {

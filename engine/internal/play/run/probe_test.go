@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 // probe is a session under test. After each line, it compares the model with the cluster

@@ -3,7 +3,7 @@ package run
 import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 )
 
 // defaultProducer names the producer of a script that starts none.

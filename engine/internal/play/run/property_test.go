@@ -14,7 +14,7 @@ import (
 
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/scenario"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // The default run is the same every time. Others: -rapid.seed=0 (random) -rapid.checks=100000.

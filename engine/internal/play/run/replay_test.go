@@ -11,7 +11,7 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/story"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // The replay begins after the run has ended, so it also fails if an event changes later.

@@ -6,7 +6,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/step"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/producer"

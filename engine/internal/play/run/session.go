@@ -12,8 +12,8 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/textfile"

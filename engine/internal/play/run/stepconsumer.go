@@ -5,7 +5,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/step"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"
 )

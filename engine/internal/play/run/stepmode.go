@@ -2,7 +2,7 @@ package run
 
 import (
 	"kaenlog/engine/internal/play/step"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/model"
 )
 

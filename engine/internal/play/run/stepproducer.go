@@ -5,8 +5,8 @@ import (
 
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/step"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/storytest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // told plays a script, in which "; " also ends a line.

@@ -10,7 +10,7 @@ import (
 
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/storytest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // statesOf yields the state after each step. It is the same one each time.

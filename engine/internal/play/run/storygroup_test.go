@@ -8,7 +8,7 @@ import (
 
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/view/storytest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // groupFacts asks the coordinator and the members for their state.

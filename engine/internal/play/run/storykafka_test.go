@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/view/storytest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestKafkaModePrintsItsGoldenTranscripts(t *testing.T) {

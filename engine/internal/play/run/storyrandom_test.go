@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // scriptWriter makes a random script line by line, with an eye on the session, so that most lines

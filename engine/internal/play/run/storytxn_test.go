@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"kaenlog/engine/internal/consumer/isolation"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/storytest"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // transactionFacts asks the logs, the coordinator and the producers for their state.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/narration"
 )
 
@@ -56,9 +56,10 @@ func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 	checked := 0
 	play, _ := filepath.Glob("../*/*.go")
 	views, _ := filepath.Glob("../../view/*/*.go")
+	syntax, _ := filepath.Glob("../../syntax/*.go")
 	facade, _ := filepath.Glob("../../../scenario/*.go")
 	isMessage := regexp.MustCompile(`^(message|narration\.Message)$`).MatchString
-	for _, name := range slices.Concat(play, views, facade) {
+	for _, name := range slices.Concat(play, syntax, views, facade) {
 		files := token.NewFileSet()
 		file, err := goparser.ParseFile(files, name, nil, 0)
 		if err != nil {

@@ -3,8 +3,8 @@ package run
 import (
 	"cmp"
 
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/view/model"
 )

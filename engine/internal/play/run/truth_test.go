@@ -11,15 +11,15 @@ import (
 	"slices"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/consumer/isolation"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/play/kafka"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/producer"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // differences is where a model departs from the real brokers, files and coordinators.

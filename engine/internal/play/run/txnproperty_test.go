@@ -14,7 +14,7 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // txnModel is a transaction as its application knows it, from the outcomes of its calls alone.

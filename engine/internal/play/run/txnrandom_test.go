@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // txnLines returns a few lines for a random script with transactions. Some cannot run.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/cli"
+	"kaenlog/engine/tool/cli"
 	"kaenlog/engine/vfs"
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 // verify exports a script with the command line, and returns what klog verify says of the files.

@@ -14,13 +14,13 @@ import (
 	"cmp"
 	"errors"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // Conventions shared by all lessons.

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // decodeWork is the Work of one byte of the coordinator's log: decoding costs far more than

@@ -7,10 +7,10 @@ import (
 	"slices"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // fileWork is the Work that listing or copying one segment's files is worth.

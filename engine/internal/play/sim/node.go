@@ -4,13 +4,13 @@ import (
 	"errors"
 	"slices"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // Errors of operations that need the broker in the other state.

@@ -3,9 +3,9 @@ package sim
 import (
 	"errors"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 func (n *Node) mount(disk *crashfs.FS) {

@@ -1,8 +1,8 @@
 package sim
 
 import (
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/partition"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // A short script can keep the brokers busy for long, so the cluster meters it in two ways. Work

@@ -11,13 +11,13 @@ import (
 	"testing/synctest"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 	"kaenlog/engine/vfs/vfstest"
 )
 

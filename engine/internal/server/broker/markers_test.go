@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/group"
@@ -17,6 +16,7 @@ import (
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
+	"kaenlog/engine/vfs/crashfs"
 	"kaenlog/engine/vfs/vfstest"
 )
 

@@ -3,9 +3,9 @@ package broker
 import (
 	"testing"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 // withRoom returns a broker that has the topic bills, and room for five more partitions.

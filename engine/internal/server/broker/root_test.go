@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 )
 
 var compacted = []meta.Override{{Name: "cleanup.policy", Text: "compact"}}

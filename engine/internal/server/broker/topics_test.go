@@ -11,13 +11,13 @@ import (
 	"syscall"
 	"testing"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 	"kaenlog/engine/vfs/vfstest"
 )
 

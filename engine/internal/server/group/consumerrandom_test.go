@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"kaenlog/scripts/testtier"
+	"kaenlog/scripts/check/testtier"
 )
 
 func TestRandomConsumersNeverShareAPartition(t *testing.T) { playRandomConsumers(t, 0, 30) }

@@ -2,7 +2,7 @@ package group
 
 import "testing"
 
-// These answers were measured on Kafka 4.1.0; scripts/referee/wire has the recordings.
+// These answers were measured on Kafka 4.1.0; scripts/check/referee/wire has the recordings.
 
 func TestARebalancingGroupIsDescribedWithItsLastAssignment(t *testing.T) {
 	f := newFixture(t, Settings{})

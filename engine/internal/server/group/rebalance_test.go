@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// scripts/referee/wire compares the answers with Kafka's. These tests add what needs a clock.
+// scripts/check/referee/wire compares the answers with Kafka's. These tests add what needs a clock.
 
 func TestEachJoinPhaseAndBecomingEmptyAddAGeneration(t *testing.T) {
 	f := newFixture(t, Settings{})

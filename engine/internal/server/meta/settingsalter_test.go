@@ -11,7 +11,7 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// Witness for the syntax, ranges and operations: the config cases of scripts/referee/wire.
+// Witness for the syntax, ranges and operations: the config cases of scripts/check/referee/wire.
 
 func parseSettings(settings ...string) ([]Override, error) {
 	var pairs []ConfigPair

@@ -8,11 +8,11 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/crashfs"
 	"kaenlog/engine/vfs/vfstest"
 )
 

@@ -34,7 +34,7 @@ const periodMs = 10_000
 // client, and the responses that reach it. The lines do not depend on when Advance is called.
 //
 // The kinds of warnings and errors are tested against recorded logs of Java 4.1.0's clients, in
-// scripts/referee. The levels of errors that are in no recording follow Java's source.
+// scripts/check/referee. The levels of errors that are in no recording follow Java's source.
 //
 // Differs from Kafka: a failed FindCoordinator request is an INFO line, which Java logs only at
 // DEBUG. Only the first of several refused connections in a row is logged, while Java warns of

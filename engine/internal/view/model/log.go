@@ -6,8 +6,8 @@ import (
 	"sort"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/consumer/isolation"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/internal/consumer/assignor"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/assignor"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/report"

@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
+	"kaenlog/engine/internal/consumer/isolation"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/view/model"
 )
 

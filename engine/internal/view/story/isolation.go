@@ -3,8 +3,8 @@ package story
 import (
 	"slices"
 
+	"kaenlog/engine/internal/consumer/isolation"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/isolation"
 )
 
 // This file has what transactions mean for a fetch: where it must stop, and which of its records

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"kaenlog/engine/internal/play/isolation"
+	"kaenlog/engine/internal/consumer/isolation"
 	"kaenlog/engine/internal/view/model"
 )
 

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 )
 

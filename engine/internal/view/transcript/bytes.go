@@ -9,7 +9,7 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
-	"kaenlog/engine/layout"
+	"kaenlog/engine/wire/layout"
 )
 
 // Batches yields the batches in a segment's bytes by position, damaged or not. The last may be the

@@ -3,8 +3,8 @@ package transcript
 import (
 	"slices"
 
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/model"
 )
 

@@ -2,7 +2,7 @@ package transcript
 
 import (
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"

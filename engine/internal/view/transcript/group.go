@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/group"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/kerr"

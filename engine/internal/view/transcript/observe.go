@@ -4,7 +4,7 @@ import (
 	"iter"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/view/model"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/consumer/isolation"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/isolation"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"

@@ -1,6 +1,6 @@
 // The picture under the playhead: flags, the scrubber's track, the charts and the axis.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { trackView } from "../../player/scrubber.js";
 import { label, line, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";

@@ -1,6 +1,6 @@
 // The marks of a story, as one row of flags over the time axis.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { around, clamp } from "../../stage/geometry.js";
 import { glyph, label, line, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";

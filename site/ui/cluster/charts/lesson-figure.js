@@ -1,7 +1,7 @@
 // A lesson's scrubber: the story's one chart stands on its track, and the faults are marked below.
 
-import { h } from "../../dom.js";
-import { commas } from "../../i18n.js";
+import { h } from "../../base/dom.js";
+import { commas } from "../../base/i18n.js";
 import { trackView } from "../../player/scrubber.js";
 import { clamp } from "../../stage/geometry.js";
 import { label } from "../../stage/shapes.js";

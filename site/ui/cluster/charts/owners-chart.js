@@ -1,6 +1,6 @@
 // A lesson's chart of a rebalance: a row for each member, with a bar for each of its periods.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { DASHED, label, rect } from "../../stage/shapes.js";
 import { SECOND, durationText } from "./axis.js";
 

@@ -1,13 +1,13 @@
 // The three charts. Each draws columns into a box, with the labels that have room there.
 
-import { commas } from "../../i18n.js";
+import { commas } from "../../base/i18n.js";
 import { grow, overlap, rightOf } from "../../stage/geometry.js";
 import { DASHED, glyph, label, path } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 import { SECOND, durationText, rounded } from "./axis.js";
 import { lineChart, peakOf, pointOf } from "./line-chart.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Translate } from "../../types.js" */
 /** @import { Axis } from "./axis.js" */

@@ -1,8 +1,8 @@
 // The charts in words, and the totals.
 
-import { button, table } from "../../controls.js";
-import { h } from "../../dom.js";
-import { commas } from "../../i18n.js";
+import { button, table } from "../../base/controls.js";
+import { h } from "../../base/dom.js";
+import { commas } from "../../base/i18n.js";
 import { durationText } from "./axis.js";
 import { isWaiting, rateText } from "./plots.js";
 

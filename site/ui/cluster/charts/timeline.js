@@ -1,7 +1,7 @@
 // A Kafka-mode story along its clock: the scrubber, the charts and the totals.
 
-import { button } from "../../controls.js";
-import { h } from "../../dom.js";
+import { button } from "../../base/controls.js";
+import { h } from "../../base/dom.js";
 import { Scrubber } from "../../player/scrubber.js";
 import { Canvas } from "../../stage/canvas.js";
 import { SECOND, durationText } from "./axis.js";
@@ -12,7 +12,7 @@ import { describeOwners } from "./owners-chart.js";
 import { countWhile, seriesOf } from "./series.js";
 import { tableView, totalsView } from "./text.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Recording } from "../../player/recording.js" */
 /** @import { Translate } from "../../types.js" */
 /** @import { Layout } from "./figure.js" */

@@ -1,12 +1,12 @@
 // A broker's card and its header: its name, what is wrong with it, and the button of its faults.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { around, middleOf, rightOf } from "../../stage/geometry.js";
 import { DASHED, glyph, label, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 import { brokerWords, troubleOf } from "./words.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Scene } from "./overview.js" */
 

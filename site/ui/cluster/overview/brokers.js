@@ -1,6 +1,6 @@
 // The middle of the overview: the controller, a column for each broker, a row for each partition.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { coordinatorOf } from "../../stage/conditions.js";
 import { elbow, middleOf, rightOf } from "../../stage/geometry.js";
 import {
@@ -12,7 +12,7 @@ import { measure } from "../../stage/text.js";
 import { brokerView } from "./broker-card.js";
 import { standingOf } from "./words.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Canvas } from "../../stage/canvas.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Scene } from "./overview.js" */

@@ -1,10 +1,10 @@
 // The menus of the producers and the groups. A menu's button covers the clients that it acts on.
 
-import { choicesOf } from "../../control-table.js";
-import { h } from "../../dom.js";
+import { choicesOf } from "../../base/control-table.js";
+import { h } from "../../base/dom.js";
 import { faultButton, offered } from "./faults.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Choice, MenuSpec, Menus } from "./faults.js" */
 /** @import { Controls, Scene } from "./overview.js" */
 

@@ -1,6 +1,6 @@
 // The two ends of the overview: producers and groups, and their wires to the partitions.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { around, clamp, curve, elbow, middleOf, rightOf } from "../../stage/geometry.js";
 import { formsOf } from "../../stage/replica.js";
 import { DASHED, arrow, glyph, label, line, rect } from "../../stage/shapes.js";
@@ -12,7 +12,7 @@ import { portraitWire } from "./portraits.js";
 import { COUNTS, memberWords, rateText } from "./words.js";
 
 /** @import { StoryTables } from "../../../embed/klog.mjs" */
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Box, Point } from "../../stage/geometry.js" */
 /** @import { Translate } from "../../types.js" */
 /** @import { GroupSeat, ProducerSeat } from "./layout.js" */

@@ -1,8 +1,8 @@
 // The overview's other controls: the clients' sliders and buttons, the rows, and a guess's targets.
 
-import { choicesOf } from "../../control-table.js";
-import { button } from "../../controls.js";
-import { h } from "../../dom.js";
+import { choicesOf } from "../../base/control-table.js";
+import { button } from "../../base/controls.js";
+import { h } from "../../base/dom.js";
 import { at } from "../../stage/canvas.js";
 import { rightOf } from "../../stage/geometry.js";
 import { icon } from "../../stage/shapes.js";
@@ -10,7 +10,7 @@ import { targetOf } from "./emphasis.js";
 import { TARGET } from "./layout.js";
 import { membersOf, rateText } from "./words.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Guess } from "../../stage/emphasis.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Translate } from "../../types.js" */

@@ -1,12 +1,12 @@
 // What the overview points at: the subject of an event, and the targets of a guess.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { around, grow } from "../../stage/geometry.js";
 import { flagWidth } from "../../stage/marks.js";
 import { DASHED, label, rect } from "../../stage/shapes.js";
 import { tileOf } from "./brokers.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Event } from "../../player/recording.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Scene } from "./overview.js" */

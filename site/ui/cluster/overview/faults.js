@@ -1,15 +1,15 @@
 // The faults of the brokers and the controller, and their remedies: as buttons or in a menu.
 
-import { controlOf } from "../../control-table.js";
-import { button } from "../../controls.js";
-import { h } from "../../dom.js";
+import { controlOf } from "../../base/control-table.js";
+import { button } from "../../base/controls.js";
+import { h } from "../../base/dom.js";
 import { at } from "../../stage/canvas.js";
 import { clamp } from "../../stage/geometry.js";
 import { icon } from "../../stage/shapes.js";
 import { TARGET } from "./layout.js";
 import { troubleOf } from "./words.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Controls, Scene } from "./overview.js" */
 

@@ -1,7 +1,7 @@
 // The records that were lost, have failed or were repeated. A lesson has its totals behind
 // "Timeline", so its picture shows these.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { middleOf } from "../../stage/geometry.js";
 import { glyph, label, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";

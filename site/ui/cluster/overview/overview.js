@@ -1,7 +1,7 @@
 // The overview: every broker and partition at once, between the producers and the groups.
 // Like the stage, it is a picture of plain data with real controls over it.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { lagHeight } from "../../stage/arrange/panel.js";
 import { Canvas, zoomFor } from "../../stage/canvas.js";
 import { Cast } from "../../stage/cast.js";

@@ -1,6 +1,6 @@
 // The orders that wait at a producer, as a pile of slips with one stack for each partition.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { cellsView, partitionTint } from "../../stage/replica.js";
 import { countByPartition } from "./history.js";
 

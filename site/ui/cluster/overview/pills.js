@@ -1,13 +1,13 @@
 // A few of the records that were just acknowledged or processed, travelling along their wires.
 // The browser moves them, so no script runs between two drawings.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { along } from "../../stage/geometry.js";
 import { partitionTint } from "../../stage/replica.js";
 import { fit } from "../../stage/text.js";
 import { wireOf } from "./clients.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Point } from "../../stage/geometry.js" */
 /** @import { Scene } from "./overview.js" */
 

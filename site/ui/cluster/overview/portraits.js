@@ -1,13 +1,13 @@
 // A lesson's clients: a round portrait and a few words each, and a pile for a producer.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { curve, detour, middleOf, rightOf } from "../../stage/geometry.js";
 import { glyph, label, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 import { drawPile, pileOf, pileWords } from "./pile.js";
 import { memberWords, membersOf, rateText } from "./words.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Canvas } from "../../stage/canvas.js" */
 /** @import { Box, Point } from "../../stage/geometry.js" */
 /** @import { Portrait } from "./lesson-layout.js" */

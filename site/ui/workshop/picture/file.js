@@ -1,12 +1,12 @@
 // A segment file: a line for each batch, with its fields, their positions and each of its bytes.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { grow, rightOf } from "../../stage/geometry.js";
 import { DOTTED, hatch, label, line, path, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 import { PADDING, TITLE_HEIGHT, frameView, ringView } from "./frame.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Translate } from "../../types.js" */
 /** @import { Field, FileCard } from "../types.js" */

@@ -4,7 +4,7 @@ import { grow, rightOf } from "../../stage/geometry.js";
 import { label, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 
 export const PADDING = 10;

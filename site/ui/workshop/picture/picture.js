@@ -1,6 +1,6 @@
 // The player's picture of a history: the program, the services that it calls, and their wires.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { along, ease } from "../../stage/geometry.js";
 import { ARRIVES } from "../../stage/marks.js";
 import { arrow, glyph, line, rect } from "../../stage/shapes.js";
@@ -9,7 +9,7 @@ import { arrange, wireOf } from "./layout.js";
 import { copyView } from "./program.js";
 import { describeService, serviceView } from "./service.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Picture } from "../../player/types.js" */
 /** @import { Point } from "../../stage/geometry.js" */
 /** @import { Translate } from "../../types.js" */

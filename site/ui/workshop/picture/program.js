@@ -1,11 +1,11 @@
 // A copy of the program: whether it runs, the call that it makes, and its consumer's position.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { flag, flagWidth } from "../../stage/marks.js";
 import { DASHED, glyph, label, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Copy } from "../types.js" */
 

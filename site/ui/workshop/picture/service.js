@@ -1,13 +1,13 @@
 // A service's card: rows of the stage's cells, or the tables of a database.
 
-import { h } from "../../dom.js";
+import { h } from "../../base/dom.js";
 import { clamp, grow, rightOf } from "../../stage/geometry.js";
 import { cell, flag, flagHeight, flagWidth } from "../../stage/marks.js";
 import { DASHED, DOTTED, label, line, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
 import { PADDING, TITLE_HEIGHT, frameView, ringView } from "./frame.js";
 
-/** @import { Child } from "../../dom.js" */
+/** @import { Child } from "../../base/dom.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Translate } from "../../types.js" */
 /** @import { Cell, CellRow, Entry, ServiceCard, Table } from "../types.js" */

@@ -1,0 +1,54 @@
+// The buttons under an exercise in embed.html, which save the reader's work to a file and load it.
+// Safari forgets what a frame from another site has stored.
+
+import { button } from "../../ui/base/controls.js";
+import { h, render } from "../../ui/base/dom.js";
+import { download } from "../../ui/base/export.js";
+import { languageOf, shorten, translator } from "../../ui/base/i18n.js";
+import { MAX_FILE_MB, formatFile, readFile } from "../../ui/saved/file.js";
+import { isOfFrame, readFrameWork, writeFrameWork } from "../../ui/saved/frame-work.js";
+import { fileNameOf } from "../../ui/saved/learner.js";
+import { mergeWork } from "../../ui/saved/merge.js";
+
+export const hasSavedWork = () => Object.keys(readFrameWork(location.pathname).elements).length > 0;
+
+function save() {
+  const work = readFrameWork(location.pathname);
+  download(fileNameOf(""), formatFile({ work, savedAt: new Date() }));
+}
+
+/**
+ * Merges a file into the work in this browser, which loses nothing.
+ * @param {File} chosen
+ * @returns {Promise<string>} the name of the problem; "" if there is none
+ */
+async function merge(chosen) {
+  const file = await readFile(chosen);
+  if ("problem" in file) return file.problem;
+  if (!Object.keys(file.work.elements).some(isOfFrame)) return "not-framed";
+  const merged = mergeWork(readFrameWork(location.pathname), file.work, "");
+  return writeFrameWork(location.pathname, merged) ? "" : "storage";
+}
+
+/**
+ * @param {ShadowRoot} footer
+ * @param {string} [alert]
+ */
+export function showFileButtons(footer, alert = "") {
+  const t = translator(languageOf(footer.host));
+  const onchange = async (/** @type {{ target: HTMLInputElement }} */ { target }) => {
+    const [file] = target.files ?? [];
+    target.value = ""; // so that the same file can be chosen again
+    if (!file) return;
+    const problem = await merge(file);
+    if (!problem) return location.reload();
+    showFileButtons(footer,
+      t(`progress.file.error.${problem}`, { name: shorten(file.name), mb: MAX_FILE_MB }));
+  };
+  render(footer, h("div", { class: "ui" },
+    h("p", { class: "row" },
+      button(t("progress.save"), save),
+      button(t("progress.load"), () => footer.querySelector("input")?.click()),
+      h("input", { type: "file", hidden: true, onchange })),
+    h("p", { class: "alert", role: "alert", hidden: !alert }, alert)));
+}

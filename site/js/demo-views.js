@@ -1,4 +1,0 @@
-// What a page of the course downloads for its demos, as one part.
-
-export { DemoCard } from "../embed/demo-card.js";
-export { withDemo } from "../ui/demo/views.js";
