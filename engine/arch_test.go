@@ -93,8 +93,8 @@ var mayImport = map[string]struct {
 	"syscall": {[]string{"scripts/", "site/content/programs/", "engine/vfs",
 		"engine/internal/storage/oserr"},
 		"the engine runs on any file system; use vfs.FS"},
-	"syscall/js": {[]string{"wasm/internal/bridge", "wasm/internal/lesson", "wasm/edge", "wasm/inspector",
-		"wasm/internal/demos", "wasm/internal/host", "wasm/internal/hostfs",
+	"syscall/js": {[]string{"wasm/internal/bridge", "wasm/internal/lesson", "wasm/edge",
+		"wasm/inspector", "wasm/internal/demos", "wasm/internal/host", "wasm/internal/hostfs",
 		"scripts/site/pack/toolchain/probe"},
 		"let wasm/internal/bridge talk to JavaScript"},
 	"math/rand": {[]string{"scripts/"},
@@ -350,9 +350,6 @@ type linked struct {
 
 func TestWasmProgramsLinkNothingThatIsTooBig(t *testing.T) {
 	for program, forbidden := range tooBig {
-		if _, err := os.Stat(filepath.Join("..", program)); err != nil {
-			continue // not built yet
-		}
 		cmd := exec.Command("go", "list", "-deps", "-json=ImportPath,Imports", program)
 		cmd.Dir = ".."
 		cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")

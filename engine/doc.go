@@ -3,6 +3,24 @@
 // To read the code, start with the course's page "Read the engine", site/content/en/engine.md. It
 // follows a record through the main functions, and lists the files of each subject.
 //
+// # The folders
+//
+//	demo        the three demos; demo/golden holds what they print
+//	wire        a Produce request and its response; wire/layout names their bytes
+//	partition   one partition's log, with its producers and transactions
+//	producer    the table that recognises a duplicate
+//	segment     the files of a log, and their recovery
+//	batch       a record batch; batch/codec compresses its records
+//	vfs         the file system, on hackpadfs; vfs/crashfs knows what a power cut keeps
+//
+//	kerr        Kafka's error codes
+//	trace       the events of a log and a broker
+//	scenario    plays a script
+//	kafkaapi    answers the requests of real clients
+//
+//	tool        the side tools and the command line
+//	internal    the simulator, its text, and the broker's rules
+//
 // # One broker, two drivers
 //
 // Imports point to the right. The names in brackets are the folders of internal.
@@ -107,26 +125,27 @@
 // alike. In Kafka mode, view/report picks the news out of the events for both. scenario is the
 // public API over them.
 //
-// audit asks whether settings can lose data. It reads them with internal/audit/scan and settings,
-// and internal/audit/search plays scripts of faults until the model shows a problem.
-// internal/audit/judge turns those verdicts into the answer.
+// # The tools
 //
-// workshop searches for faults that break a learner's own program: see internal/workshop.
+// Each tool has one folder in tool, with its own internal packages.
 //
-// # The other packages
+// tool/audit asks whether settings can lose data. It reads them with scan and settings, and search
+// plays scripts of faults until the model shows a problem. judge turns those verdicts into the
+// answer.
 //
-// kerr has Kafka's error codes, and trace the events of a run. layout names the fields of a frame
-// or a batch, for the views of their bytes. crashfs is a file system that knows what a power cut
-// keeps. inspect checks, repairs and salvages log directories, including Kafka's, and codec
-// compresses and decompresses records. cli is the command line over the demos, scenario and
-// inspect, and democli is its part for the demos alone. demo/golden holds what the demos print; no
-// program that prints may import it. internal/experiment has the lessons' experiments on resending
-// a batch and on cutting a log.
+// tool/workshop searches for faults that break a learner's own program: see its internal/judge.
+//
+// tool/inspect checks, repairs and salvages log directories, including Kafka's.
+//
+// tool/cli is the command line over the demos, scenario and inspect, and tool/democli is its part
+// for the demos alone. tool/internal/experiment has the lessons' experiments on resending a batch
+// and on cutting a log.
 //
 // # What other programs may import
 //
-// partition, batch, vfs, scenario, kafkaapi and demo are supported, with the types that they
-// expose. The other packages may change in any release.
+// partition, batch, vfs, scenario, kafkaapi, demo, kerr and trace are supported, with the types
+// that they expose. The other packages may change in any release, also those in a supported
+// package's folder. No program that prints a demo may import demo/golden.
 //
 // # What is not here
 //

@@ -10,8 +10,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// scripts/check/referee/wire compares the consumer protocol's answers with Kafka's. These tests are of
-// what Kafka does not have: narration, warnings and limits.
+// scripts/check/referee/wire compares the consumer protocol's answers with Kafka's. These tests are
+// of what Kafka does not have: narration, warnings and limits.
 
 type consumerRequest = kmsg.ConsumerGroupHeartbeatRequest
 

@@ -81,8 +81,9 @@ var benchmarks = []step{
 var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
 
 // concurrent lists the packages that start goroutines or promise to be safe in several.
-var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/vfs/crashfs", "./engine/segment",
-	"./engine/partition", "./engine/internal/server/broker", "./engine/internal/server/delay",
+var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/vfs/crashfs",
+	"./engine/segment", "./engine/partition", "./engine/internal/server/broker",
+	"./engine/internal/server/delay",
 	"./engine/demo", "./wasm/api", "./wasm/httpapi", "./scripts/klog",
 	"./scripts/internal/kafkaserver"}
 
@@ -208,7 +209,8 @@ func (s *session) raceTests() error {
 
 // differInWasm lists the packages that meet the host, or whose libraries use assembly elsewhere.
 // The rest is portable Go, and the node check compares its output with the golden files.
-var differInWasm = []string{"./engine/vfs", "./engine/batch", "./engine/batch/codec", "./engine/demo"}
+var differInWasm = []string{"./engine/vfs", "./engine/batch", "./engine/batch/codec",
+	"./engine/demo"}
 
 // jsTests runs Go tests as WebAssembly under Node. wasm/edge is not among them: it starts only
 // inside the host that it is made for.
@@ -250,7 +252,9 @@ func (s *session) repro() error {
 	return s.runBuilder("repro", fmt.Sprintf("-cached=%t", !s.isExhaustive()))
 }
 
-func (s *session) mutations() error { return s.show(program("go", "run", "./scripts/check/mutate")) }
+func (s *session) mutations() error {
+	return s.show(program("go", "run", "./scripts/check/mutate"))
+}
 
 func (s *session) goBench() error {
 	return s.show(program("go", "test", "-run=^$", "-bench=.", "-benchmem", "./engine/..."))

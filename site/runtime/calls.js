@@ -275,7 +275,8 @@ function validateLine(line) {
 
 /**
  * Rejects values that would not reach the engine intact: a function cannot be posted to a worker,
- * and an unsafe integer may have been rounded. The type and range messages match wasm/internal/bridge.
+ * and an unsafe integer may have been rounded. The type and range messages match
+ * wasm/internal/bridge.
  * @param {unknown} options
  */
 function validateOptions(options) {

@@ -1,5 +1,5 @@
-// Decodes the .lzma files that scripts/site/pack/archive/lzma writes, while they arrive. Browsers can
-// only inflate, and gzip leaves a wasm module half as large again.
+// Decodes the .lzma files that scripts/site/pack/archive/lzma writes, while they arrive. Browsers
+// can only inflate, and gzip leaves a wasm module half as large again.
 //
 // Source: the LZMA specification (lzma-specification.txt in the LZMA SDK).
 

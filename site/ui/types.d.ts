@@ -215,7 +215,7 @@ declare global {
   const __KLOG_EVIDENCE__: EvidenceCatalogue;
   /** a list of SyllabusPage, as JSON */
   const __KLOG_SYLLABUS__: string;
-  /** only in js/page.js, which the build cuts into parts */
+  /** only in pages/page.js, which the build cuts into parts */
   const __KLOG_LINKER__: import("../pages/parts.js").Linker;
   /** the catalogues, or the part of them that a bundle uses */
   /** The search index of each language, packed. */

@@ -12,8 +12,8 @@
 //	const { bytes } = await klog.runDemo("klog dedup-demo --resend");
 //	console.log(new TextDecoder().decode(bytes)); // engine/demo/golden/07-idem.txt
 //
-// From here, a call goes to engine/tool/democli, which reads the flags, and to engine/demo, which starts
-// a broker and prints what it does.
+// From here, a call goes to engine/tool/democli, which reads the flags, and to engine/demo, which
+// starts a broker and prints what it does.
 package main
 
 import (

@@ -20,7 +20,8 @@ import (
 // Page returns the function that answers the site's page, one call at a time. A call with new input
 // reads it, and each further call continues the search. The request has "lang", "client", and
 // whatever --set takes. Its other fields, by which the page spreads a search over several workers,
-// and the JSON of the answer are private to the site (site/pages/audit/answer.d.ts), and may change.
+// and the JSON of the answer are private to the site (site/pages/audit/answer.d.ts), and may
+// change.
 func Page() func(text []byte, request map[string]string) []byte {
 	var p page
 	return func(text []byte, request map[string]string) []byte {

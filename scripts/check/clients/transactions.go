@@ -13,7 +13,8 @@ import (
 )
 
 // runTransactions is the driver of franz-go's transactional producer. The others are
-// confluent_transactions.py here, and scripts/check/referee/realkafka/java/TransactionalProducer.java.
+// confluent_transactions.py here, and
+// scripts/check/referee/realkafka/java/TransactionalProducer.java.
 //
 // Each keeps its library's default settings. It reads commands until standard input ends, and
 // answers each with a line: "ok" and any values, or "error" and the library's message.

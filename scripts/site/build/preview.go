@@ -24,7 +24,8 @@ func (b *builder) openPreview() error {
 	assets.Downloads = []page.Download{b.sourceDownload()}
 	assets.Embed = page.Embed{Version: b.npm.Version}
 	assets.PreviewJS = draft.asset("preview", ".js", draft.classic("pages/preview.js", nil))
-	assets.PreviewCSS = draft.asset("preview", ".css", draft.must(b.bundler.Style("pages/css/preview.css")))
+	assets.PreviewCSS = draft.asset("preview", ".css",
+		draft.must(b.bundler.Style("pages/css/preview.css")))
 	assets.AuditData = map[string]string{"wasm": previewModule(auditProgram)}
 	assets.Data = map[string]string{
 		"build":            "preview",

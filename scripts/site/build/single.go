@@ -81,7 +81,8 @@ type mark struct{ name, text string }
 func fill(shell []byte, marks []mark) ([]byte, error) {
 	for _, m := range marks {
 		if n := bytes.Count(shell, []byte(m.name)); n != 1 {
-			return nil, fmt.Errorf("site/pages/templates/%s has %s %d times, want once", page.ShellName, m.name, n)
+			return nil, fmt.Errorf("site/pages/templates/%s has %s %d times, want once",
+				page.ShellName, m.name, n)
 		}
 		// What HTML reads inside of a script: its end, and the beginning of a comment.
 		lower := strings.ToLower(m.text)

@@ -54,8 +54,9 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark_CI(t *testing.T) {
 	sources := *repoSources(t) // a copy, which needs only its marks loaded again
 	sources.scenarios = maps.Clone(sources.scenarios)
 	sources.scenarios["min-bytes"] += "# edited\n"
+	const reruns = "scripts/check/referee/lessons/" + recording.RerunsFile
 	sources.repo = overlay{sources.repo, fstest.MapFS{
-		"scripts/check/referee/lessons/" + recording.RerunsFile: rerunsFile(t, map[string][]recording.Change{
+		reruns: rerunsFile(t, map[string][]recording.Change{
 			"long-poll":    nil,
 			"out-of-range": {{Key: "9 expect error=1", Reference: "1", Newer: "0"}},
 		}),

@@ -131,7 +131,7 @@ func (l *layout) incidentView(prose *incidentProse) incidentView {
 }
 
 // incidentList renders ":::incidents": a card for each, under the title of its part.
-// js/on-call.js adds the reader's progress.
+// pages/progress/on-call.js adds the reader's progress.
 func (l *layout) incidentList() block {
 	var parts []fields
 	for _, p := range l.route {

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// pictureKey lists the stage's marks in words, from the messages that js/picture-key.js uses when
-// it replaces the list with drawings.
+// pictureKey lists the stage's marks in words, from the messages that pages/lesson/picture-key.js
+// uses when it replaces the list with drawings.
 func (e *edition) pictureKey() template.HTML {
 	var names []string
 	for key := range e.messages.Fields {

@@ -1,6 +1,6 @@
 package page
 
-// What pages show of the route. js/route.js adds the reader's progress.
+// What pages show of the route. pages/progress/route.js adds the reader's progress.
 
 import (
 	"html/template"

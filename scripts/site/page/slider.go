@@ -23,7 +23,7 @@ type guideSlider struct {
 }
 
 type sliderNote struct {
-	Values string // a JSON list, for js/guide.js
+	Values string // a JSON list, for pages/lesson/guide.js
 	Range  string // the same for a reader; "" if the note is for every value
 	Text   template.HTML
 }

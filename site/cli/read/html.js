@@ -122,7 +122,7 @@ const hasLesson = (node) => typeof node !== "string"
 
 /**
  * Quarto moves an end tag after the lessons that follow. It leaves a paragraph that is empty or
- * begins with a space, and the element ends there, as embed/markdown-repair.js has it.
+ * begins with a space, and the element ends there, as in embed/element/markdown-repair.js.
  * @param {string} text
  * @param {Node} root with the content up to the next of its kind
  * @returns {Node | null}

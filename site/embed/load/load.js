@@ -3,7 +3,8 @@
 import { makeGo } from "virtual:wasm-exec";
 
 import { viewBytes } from "../../runtime/bytes.js";
-import { callDemo, callExperiment, callInspect, callCommand, callPlay } from "../../runtime/calls.js";
+import { callDemo, callExperiment, callInspect, callCommand, callPlay }
+  from "../../runtime/calls.js";
 import { Engine } from "../../runtime/engine.js";
 import { klogError } from "../../runtime/error.js";
 import { parseLoadOptions } from "../../runtime/arguments.js";

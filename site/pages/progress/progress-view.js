@@ -7,7 +7,9 @@ import { markIncidents } from "./on-call.js";
 import { mountProgressMenu } from "./menu-button.js";
 import { enableRoute } from "./route.js";
 
-/** @import { KlogDemoElement, KlogElement, KlogPlaygroundElement } from "../../embed/element.mjs" */
+/**
+ * @import { KlogDemoElement, KlogElement, KlogPlaygroundElement } from "../../embed/element.mjs"
+ */
 /** @import { Page } from "../course.js" */
 
 /**

@@ -1,5 +1,5 @@
-// The workshop programs that a release saved or put into a link still open. scripts/check/compat checks
-// the judge's verdicts. See site/docs/compatibility.md.
+// The workshop programs that a release saved or put into a link still open. scripts/check/compat
+// checks the judge's verdicts. See site/docs/compatibility.md.
 
 import { expect } from "@playwright/test";
 

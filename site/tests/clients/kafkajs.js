@@ -1,4 +1,5 @@
-// kafkajs's group consumer: ADDRESS GROUP TOPIC. scripts/check/clients/main.go says what a driver does.
+// kafkajs's group consumer: ADDRESS GROUP TOPIC.
+// scripts/check/clients/main.go says what a driver does.
 
 import { text } from "node:stream/consumers";
 import kafkajs from "kafkajs";

@@ -13,9 +13,10 @@ const go = (args, env) =>
 
 /** Returns the wasm module of a main package, with direct jumps "on" or "off". */
 export const compile = (program, jumps) =>
-  go(["run", "./scripts/site/toolchain/compile", program], { DIRECT_JUMPS: jumps });
+  go(["run", "./scripts/site/pack/toolchain/compile", program], { DIRECT_JUMPS: jumps });
 
-export const compileProbe = (jumps = "on") => compile("./scripts/site/toolchain/probe", jumps);
+export const compileProbe = (jumps = "on") =>
+  compile("./scripts/site/pack/toolchain/probe", jumps);
 
 /** Returns the script that defines the class Go. */
 export function goRuntimeScript() {

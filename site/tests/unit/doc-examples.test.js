@@ -17,7 +17,8 @@ const EXERCISES = "site/docs/exercises.md";
 const SLIDES = "site/docs/slides.md";
 
 const SEGMENT = new URL(
-  "../../../scripts/check/compat/testdata/v1/demo/produce/00000000000000000000.log", import.meta.url);
+  "../../../scripts/check/compat/testdata/v1/demo/produce/00000000000000000000.log",
+  import.meta.url);
 
 /** @type {string | undefined} */
 let installed;

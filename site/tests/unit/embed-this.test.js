@@ -34,7 +34,7 @@ const codeOf = (embed) => elementCode("klog-playground", embed, { script: "klog-
 const linesOf = (script) => script.split("\n").map((line) => line.trim()).filter(Boolean);
 const actionsOf = (lines) => lines.filter((line) => !/^(expect|show) /.test(line));
 
-/** The guide of an element of the course, as js/guide.js reads it. */
+/** The guide of an element of the course, as pages/lesson/guide.js reads it. */
 function guideOf(html, { id, "data-guide": plan }) {
   const items = plan && parse(html, `<ol class="guide" data-player="${id}"`).children;
   return plan && { plan: JSON.parse(plan), words: items.filter(({ tag }) => tag).map((item) => {

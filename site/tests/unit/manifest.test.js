@@ -36,8 +36,8 @@ const checker = program.getTypeChecker();
 const typeNamed = (name) => checker.getDeclaredTypeOfSymbol(checker.tryGetMemberInModuleExports(
   name, checker.getSymbolAtLocation(program.getSourceFile(typesFile))));
 
-const SHARED = ["embed/element/component.js", "embed/element/fallback.js", "ui/base/controls.js", "ui/embed-this",
-  "ui/player"];
+const SHARED = ["embed/element/component.js", "embed/element/fallback.js",
+  "ui/base/controls.js", "ui/embed-this", "ui/player"];
 /** The sources that draw each element. */
 const VIEWS = {
   KlogDemo: { shared: [...SHARED, "embed/element/demo-card.js"], own: ["ui/demo"] },

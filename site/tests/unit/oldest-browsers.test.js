@@ -37,7 +37,7 @@ const OPTIONAL = {
 
 test("the build and the message for older browsers have the manual's versions", () => {
   assert.equal(rows.length, 3);
-  const target = read("../scripts/site/bundle/browsers.go");
+  const target = read("../scripts/site/pack/bundle/browsers.go");
   for (const [, name, version] of rows) {
     assert.ok(target.includes(`api.Engine${name}, Version: "${version}"`), name);
     for (const lang of ["th", "en"]) {
@@ -49,7 +49,7 @@ test("the build and the message for older browsers have the manual's versions", 
 ciTest("a browser is turned away exactly if it is older than that", async () => {
   const { bcd: { api, css }, firstVersion } = await importNeeds();
   const tested = [api.Document.adoptedStyleSheets, css.properties["grid-template-rows"].subgrid,
-    css.selectors.has]; // by ui/browser-support.js
+    css.selectors.has]; // by ui/base/browser-support.js
   for (const [browser, version] of Object.entries(OLDEST)) {
     assert.equal(Math.max(...tested.map((each) => firstVersion(each, browser))), version, browser);
   }

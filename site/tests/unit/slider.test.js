@@ -16,7 +16,8 @@ import { SLIDER_LESSON } from "../support/slider.js";
 import { ciTest } from "../support/tier.js";
 
 test("the element reads a slider's notation as the site's build does", () => {
-  const file = new URL("../../../scripts/site/content/guide/testdata/notation.json", import.meta.url);
+  const file = new URL("../../../scripts/site/content/guide/testdata/notation.json",
+    import.meta.url);
   const { values, notes, scripts } = JSON.parse(readFileSync(file, "utf8"));
   for (const [text, want] of Object.entries(values)) {
     assert.deepEqual(listValues(text), want ?? [], text);

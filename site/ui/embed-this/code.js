@@ -146,7 +146,7 @@ function incidentHTML({ alert, at, charts, changes }, others) {
 }
 
 /**
- * Returns the parameters that embed/frame-incident.js reads, in their order.
+ * Returns the parameters that embed/iframe/frame-incident.js reads, in their order.
  * @param {IncidentSource} incident
  * @returns {Record<string, string | Content | undefined>[]}
  */
@@ -196,7 +196,7 @@ export function elementCode(tag, embed, { script: src, integrity }) {
 }
 
 /**
- * Returns the iframe, whose fragment embed/frame-lesson.js reads.
+ * Returns the iframe, whose fragment embed/iframe/frame-lesson.js reads.
  * @param {Embed} embed
  * @param {string} page the URL of embed.html
  */

@@ -1,7 +1,8 @@
 // Decides what "Embed this" takes from a playground. It needs no DOM.
 
 import { callOutline } from "../../runtime/calls.js";
-import { ACTOR_MENUS, controlOf, hasChoice, isReadOnlyStep, menusFor } from "../base/control-table.js";
+import { ACTOR_MENUS, controlOf, hasChoice, isReadOnlyStep, menusFor }
+  from "../base/control-table.js";
 
 /** @import { Caller } from "../../runtime/calls.js" */
 /** @import { ControlState, Outline } from "../../runtime/internal.js" */

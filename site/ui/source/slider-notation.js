@@ -1,4 +1,5 @@
-// A slider's values and placeholders. scripts/site/content/guide/notation.go reads the same notation.
+// A slider's values and placeholders. scripts/site/content/guide/notation.go reads the same
+// notation.
 
 /** @import { Content } from "./lesson.js" */
 

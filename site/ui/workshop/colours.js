@@ -8,7 +8,7 @@ const MAX_COLOURED = 32 * 1024;
 const KEYWORDS = "and break continue def elif else for if in lambda not or pass return while"
   + " True False None";
 
-/** The classes of css/code.css, in the order of the groups in TOKEN. */
+/** The classes of pages/css/code.css, in the order of the groups in TOKEN. */
 const CLASSES = ["c", "s", "k", "m"];
 const TOKEN = new RegExp([
   /(#.*)/.source,

@@ -29,7 +29,8 @@ type realShell struct {
 
 func buildKlog(t *testing.T) (bin string) {
 	bin = t.TempDir()
-	if out, err := exec.Command("go", "build", "-o", bin, "../../../klog").CombinedOutput(); err != nil {
+	out, err := exec.Command("go", "build", "-o", bin, "../../../klog").CombinedOutput()
+	if err != nil {
 		t.Fatalf("building klog: %v\n%s", err, out)
 	}
 	return bin

@@ -88,7 +88,8 @@ func checkOffsetsLog(t *testing.T, klog, dir string) {
 
 func buildKlog(t *testing.T) string {
 	klog := filepath.Join(t.TempDir(), "klog.exe")
-	if out, err := exec.Command("go", "build", "-o", klog, "../../../klog").CombinedOutput(); err != nil {
+	out, err := exec.Command("go", "build", "-o", klog, "../../../klog").CombinedOutput()
+	if err != nil {
 		t.Fatalf("building klog: %v\n%s", err, out)
 	}
 	return klog

@@ -4,7 +4,8 @@
 import { callPlayQuote } from "../../../runtime/calls.js";
 import { isKlogError } from "../../../runtime/error.js";
 import { translator } from "../../../ui/base/i18n.js";
-import { isReached, matchPart, playScenario, printedBy, remarksOn } from "../../../ui/quote/scenario.js";
+import { isReached, matchPart, playScenario, printedBy, remarksOn }
+  from "../../../ui/quote/scenario.js";
 import { isOfScenario } from "../../../ui/quote/source.js";
 import { scriptOf } from "../../../ui/quote/transcript.js";
 import { linesEdit, numberEdit } from "./quote-edits.js";
