@@ -19,7 +19,7 @@ import (
 )
 
 // Version is klog's own version, in "klog version" and in JavaScript.
-const Version = "2.0.0"
+const Version = "3.0.0"
 
 // The exit statuses.
 const (

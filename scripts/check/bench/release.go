@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-const lastRelease, lastVersion = "7dfdc0d0", "1.1.0"
+const lastRelease, lastVersion = "826cbc56", "2.0.0"
 
 // release is the commit that this tree is compared with. The flag -against changes it.
 var release = lastRelease

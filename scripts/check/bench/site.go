@@ -2,7 +2,6 @@ package main
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -87,10 +86,7 @@ func (b *bench) edge() ([]row, error) {
 	if err != nil {
 		return nil, err
 	}
-	demo, errDemo := b.byTurns("bench-edge.js", "EDGE", workers, "demo")
-	// 1.1.0 plays that script for minutes, and then fails.
-	slowest, err := b.byTurns("bench-edge.js", "EDGE", workers[:1], "slowest")
-	return append(demo, slowest...), errors.Join(errDemo, err)
+	return b.byTurns("bench-edge.js", "EDGE", workers, "demo", "slowest")
 }
 
 // sizes asks the site builder of each source, which has the files and their goals.

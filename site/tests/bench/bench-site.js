@@ -98,7 +98,7 @@ async function scenarioQuote() {
 async function press() {
   const values = await withColdPage(browser, `${site.url}en/playground.html`,
     (page) => pressTimes(page, 100, ROUNDS));
-  return [{ what: "from Send to its first frame, after 100 lines", unit: "ms", goalRatio: 0.8,
+  return [{ what: "from Send to its first frame, after 100 lines", unit: "ms",
     values }];
 }
 
