@@ -59,25 +59,14 @@ const firefox = {
  */
 const IN_FIREFOX = [
   /@firefox/,
-  / (embed|guide|inspector|playground|policy|run|search)\.spec.*@smoke/,
   /matrix\.spec.*(saved:|from a disk:|the strict CSP, as a header|without `'wasm|Allow-Origin)/,
   /embed-hosts\.spec.*(another origin, under a strict policy|a disk)/,
-];
-
-/**
- * The files that the CI tier runs whole, beside the smoke tests of the others. They cover the demos
- * in their three uses, and a learner's work.
- */
-const WHOLE_IN_CI = [
-  "run", "demo-card", "home", "preview", "embed", "offline", "update", "disk", "disk-single",
-  "exercise", "guess", "guide", "incident", "on-call", "playground", "progress", "slider",
-  "workshop",
 ];
 
 /** @type {Record<string, RegExp[]>} the higher tiers have every test */
 const IN_CHROMIUM = {
   fast: [/@fast/],
-  ci: [/@smoke/, new RegExp(` (${WHOLE_IN_CI.join("|")})\\.spec`)],
+  ci: [/@fast/, /@ci/],
 };
 
 const chromiumProject = {

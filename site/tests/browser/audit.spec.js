@@ -15,7 +15,7 @@ const CAREFUL_TOPIC = "Topic: a  ReplicationFactor: 3  Configs: min.insync.repli
 const open = (page, site, hash = "") => openAudit(page, `${site.url}en/check.html${hash}`);
 const unfold = (page, key) => page.locator("summary", { hasText: text("en", key) }).click();
 
-test("a finding names its line, and plays @smoke @fast @firefox", async ({ page, site }) => {
+test("a finding names its line, and plays @fast @firefox", async ({ page, site }) => {
   const messages = listen(page);
   const { button, headline, fix, listing, watchLoss } = await open(page, site);
   await button("audit.example.compose").click();
@@ -26,7 +26,7 @@ test("a finding names its line, and plays @smoke @fast @firefox", async ({ page,
   expect(messages.filter((message) => /error/i.test(message))).toEqual([]);
 });
 
-test("a remedy can be copied, tried and undone @smoke", async ({ page, site, context }) => {
+test("a remedy can be copied, tried and undone @ci", async ({ page, site, context }) => {
   test.skip(context.browser().browserType().name() !== "chromium", "it grants no clipboard access");
   test.slow(); // it waits for two whole searches
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);

@@ -9,7 +9,7 @@ import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
 import { serve } from "../support/server.js";
 
-test("Run verifies its own section, which gets a check mark @smoke",
+test("Run verifies its own section, which gets a check mark @ci",
   async ({ page, site }) => {
     const chapter = await openChapter({ page, site }, "th");
     for (const [i, [id, size]] of Object.entries(sections).entries()) {
@@ -94,7 +94,7 @@ test("a demo stays beside its long prose", async ({ page, site }) => {
 });
 
 for (const [lang, { path }] of Object.entries(languages)) {
-  test(`${lang}: a phone shows the front page's picture and buttons without scrolling @smoke`,
+  test(`${lang}: a phone shows the front page's picture and buttons without scrolling @ci`,
     async ({ page, site }) => {
       await page.setViewportSize({ width: 390, height: 844 });
       await page.goto(site.url + path);

@@ -86,7 +86,7 @@ for (const { release, text: json } of recorded("incident-link.json")) {
 // The course's incidents may get other scripts, goals and choices, so only the verdict is checked.
 for (const { release, text: json } of recorded("on-call.json")) {
   const { storage, solved } = JSON.parse(json);
-  test(`incidents solved in ${release} are marked in the list @smoke`, async ({ page, site }) => {
+  test(`incidents solved in ${release} are marked in the list @ci`, async ({ page, site }) => {
     await restoreStorage({ page, site }, storage);
     await page.goto(`${site.url}en/on-call.html`);
     await expect.poll(() => incidentsOn(page, text("en", "page.on-call.solved"))).toEqual(solved);

@@ -33,7 +33,7 @@ async function merge(page) {
 }
 
 for (const { release, text: json } of recorded("progress-file.json")) {
-  test(`a progress file saved by ${release} loads whole @smoke`, async ({ page, site }) => {
+  test(`a progress file saved by ${release} loads whole @ci`, async ({ page, site }) => {
     const { work, learner } = JSON.parse(json);
     await page.goto(site.url + PAGE);
     await loadFile(page, json);
@@ -49,7 +49,7 @@ for (const { release, text: json } of recorded("progress-file.json")) {
 }
 
 for (const { release, text: json } of recorded("learner.json")) {
-  test(`the name typed in ${release} goes into the next file @smoke`, async ({ page, site }) => {
+  test(`the name typed in ${release} goes into the next file @ci`, async ({ page, site }) => {
     const { storage, learner } = JSON.parse(json);
     await restoreStorage({ page, site }, storage);
     await page.goto(site.url + PAGE);
@@ -66,7 +66,7 @@ for (const { release, text: json } of recorded("frame-work.json")) {
     await expect(page.locator("klog-playground")).toHaveJSProperty("state", "solved");
   });
 
-  test(`a file that embed.html saved in ${release} loads @smoke`, async ({ page, site }) => {
+  test(`a file that embed.html saved in ${release} loads @ci`, async ({ page, site }) => {
     await page.goto(site.url + path);
     await page.locator("footer input[type=file]")
       .setInputFiles({ name: "work.json", mimeType: "text/plain", buffer: Buffer.from(file) });

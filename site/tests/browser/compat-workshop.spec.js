@@ -10,7 +10,7 @@ import { record, recorded, recording } from "../support/releases.js";
 
 for (const { release, text: json } of recorded("workshop.json")) {
   const { storage, levels, shared } = JSON.parse(json);
-  test(`levels solved in ${release} are marked in the list @smoke`, async ({ page, site }) => {
+  test(`levels solved in ${release} are marked in the list @ci`, async ({ page, site }) => {
     await restoreStorage({ page, site }, storage);
     await page.goto(`${site.url}en/workshop.html`);
     const solved = () => page.locator(".levels a.is-solved")
@@ -30,7 +30,7 @@ for (const { release, text: json } of recorded("workshop.json")) {
     }
   });
 
-  test(`a program shared by ${release} opens @smoke`, async ({ page, site }) => {
+  test(`a program shared by ${release} opens @ci`, async ({ page, site }) => {
     const { editor } = await openLevel(page, site.url + shared.path);
     await expect(editor).toHaveValue(shared.program);
   });

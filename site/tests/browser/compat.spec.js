@@ -16,7 +16,7 @@ import { recorded } from "../support/releases.js";
 import { runDemos } from "../support/use.js";
 
 for (const { release, text: json } of recorded("local-storage.json")) {
-  const tag = release === "v1" ? "@smoke" : [];
+  const tag = release === "v1" ? "@ci" : [];
   test(`answers saved by ${release} are right, and its guesses are there`, { tag },
     async ({ page, site }) => {
       const storage = JSON.parse(json);
@@ -39,7 +39,7 @@ for (const { release, text: json } of recorded("local-storage.json")) {
 
 for (const { release, text: json } of recorded("scripts.json")) {
   const { storage, saved, shared } = JSON.parse(json);
-  test(`scripts saved or shared by ${release} open @smoke`, async ({ page, site }) => {
+  test(`scripts saved or shared by ${release} open @ci`, async ({ page, site }) => {
     await restoreStorage({ page, site }, storage);
     for (const place of [...saved, shared]) {
       await expect((await openPlace({ page, site }, place)).script).toHaveValue(place.script);
@@ -72,7 +72,7 @@ test("a link that calls an example shop-NAME opens it", async ({ page, site }) =
 });
 
 for (const { release, text: json } of recorded("route.json")) {
-  test(`lessons solved in ${release} are marked on the route @smoke`, async ({ page, site }) => {
+  test(`lessons solved in ${release} are marked on the route @ci`, async ({ page, site }) => {
     const { storage, solved } = JSON.parse(json);
     await restoreStorage({ page, site }, storage);
     await page.goto(`${site.url}en/`);

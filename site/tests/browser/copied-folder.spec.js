@@ -34,7 +34,7 @@ const WAYS = {
 };
 
 for (const [way, publish] of Object.entries(WAYS)) {
-  test(`a copied folder runs every element ${way} @smoke`, async ({ page, site }) => {
+  test(`a copied folder runs every element ${way} @ci`, async ({ page, site }) => {
     test.slow();
     const root = makeFolder();
     expect(runCommand(["copy", "kaen-log"], { cwd: root }).status).toBe(0);

@@ -20,7 +20,7 @@ const boxesOf = (parts) => Promise.all(parts.map((part) => part.boundingBox()));
 
 for (const [screen, size] of Object.entries(WINDOWS)) {
   for (const lang of Object.keys(languages)) {
-    const tag = screen === "phone" && lang === "th" ? " @smoke" : "";
+    const tag = screen === "phone" && lang === "th" ? " @ci" : "";
     test(`${lang}, ${screen}: one press on the demos page prints, and moves nothing${tag}`,
       async ({ page, site }) => {
         await page.setViewportSize(size);
@@ -46,7 +46,7 @@ test("the header starts with Demos", async ({ page, site }) => {
   await expect(page.locator(".course-menu a").first()).toHaveText("Demos");
 });
 
-test("Watch plays one section above its lines, and Run changes no tab @smoke @firefox",
+test("Watch plays one section above its lines, and Run changes no tab @ci @firefox",
   async ({ page, site }) => {
     const demo = await open({ page, site }, "en", "produce");
     const { element } = demo;
@@ -150,7 +150,7 @@ async function openStrip({ page, site }, path, lang) {
 }
 
 for (const { path, lang } of pagesWith('class="card demo-strip"')) {
-  const tag = path === "03-produce.html" ? " @smoke" : "";
+  const tag = path === "03-produce.html" ? " @ci" : "";
   test(`${path}: on a phone, the card opens in place of the line${tag}`, async ({ page, site }) => {
     await page.setViewportSize(WINDOWS.phone);
     const { strip, name, press, demo, step } = await openStrip({ page, site }, path, lang);

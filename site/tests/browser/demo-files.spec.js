@@ -29,7 +29,7 @@ async function openFiles({ page, site }, index = 0) {
     save: () => download(button(t("files.download"))) };
 }
 
-test("a reader flips, cuts, downloads and undoes @smoke", async ({ page, site }) => {
+test("a reader flips, cuts, downloads and undoes @ci", async ({ page, site }) => {
   const { panel, slider, button, sentence, byte, save } = await openFiles({ page, site });
   await expect(sentence).toHaveText(INTACT);
   expect(await save()).toEqual({ name: NAME, data: segment });

@@ -237,7 +237,7 @@ test("the front page runs its three demos", async ({ page, disk }) => {
   await expect(page.locator(".home-cards").first()).toHaveCSS("display", "grid");
 });
 
-test("the keyboard alone leads from the first page to a run @smoke", async ({ page, disk }) => {
+test("the keyboard alone leads from the first page to a run @ci", async ({ page, disk }) => {
   await page.goto(disk.singleURL(`#/${path}index.html`));
   await expectPage(page, sitePage(`${path}index.html`));
   const tabTo = async (/** @type {string} */ selector) => {

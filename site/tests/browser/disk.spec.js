@@ -57,7 +57,7 @@ for (const { file, lang } of pages.filter((each) => SAMPLES.test(each.file))) {
   });
 }
 
-test("the way to the next pages, and to the other language at the same place @smoke",
+test("the way to the next pages, and to the other language at the same place @ci",
   async ({ page, disk }) => {
     test.slow();
     const heard = listen(page);

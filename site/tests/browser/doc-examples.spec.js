@@ -50,7 +50,7 @@ function logOf(page) {
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
-test("the README's exercise is solved, and its demo runs @smoke", async ({ page, site }) => {
+test("the README's exercise is solved, and its demo runs @ci", async ({ page, site }) => {
   const { element, press } =
     await openLesson({ page, site }, exampleIn("README.md", "<klog-playground"));
   await press("retry");
@@ -60,7 +60,7 @@ test("the README's exercise is solved, and its demo runs @smoke", async ({ page,
   await expect(status).toHaveText(identical("en"));
 });
 
-test("the manual's exercise gives feedback, and is solved @smoke", async ({ page, other }) => {
+test("the manual's exercise gives feedback, and is solved @ci", async ({ page, other }) => {
   const { element, press, status } =
     await openWithOneFile({ page, other }, exampleIn("site/docs/exercises.md", 'id="power-cut"'));
   await press("send");
@@ -70,7 +70,7 @@ test("the manual's exercise gives feedback, and is solved @smoke", async ({ page
   await expectShown(element, "Only fsync moves the record");
 });
 
-test("the manual's slide goes forward and back @smoke", async ({ page, other }) => {
+test("the manual's slide goes forward and back @ci", async ({ page, other }) => {
   const { element } =
     await openWithOneFile({ page, other }, exampleIn("site/docs/slides.md", "<section>"));
   await element.evaluate((host) => host.next());

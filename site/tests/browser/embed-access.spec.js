@@ -15,7 +15,7 @@ import { settled } from "../support/use.js";
 
 const lang = "th";
 
-test("everything has a name and a role, before a run and after it @smoke",
+test("everything has a name and a role, before a run and after it @ci",
   async ({ page, write }) => {
     await write({ lang, tags: tag(`demo="produce" lang="${lang}"`) });
     const { host, run, reset, status, flags, flag } = elementOn(page, 0, lang);

@@ -177,7 +177,7 @@ const oneLetter = (answer) => {
   return { ...answer, body: Buffer.from(`${text.slice(0, at)}X${text.slice(at + 1)}`) };
 };
 
-test("a byte of the wasm module changed on another origin: refused, and named @smoke",
+test("a byte of the wasm module changed on another origin: refused, and named @ci",
   async ({ page, other, write }) => {
     const heard = await hear(page);
     other.spoil(WASM, oneByte);

@@ -32,7 +32,7 @@ async function dumped(host) {
   return Buffer.from(rows.map((row) => row.slice(10, 57)).join("").replaceAll(" ", ""), "hex");
 }
 
-test("an English element shows English, has the Thai a tab away, and returns the Thai @smoke",
+test("an English element shows English, has the Thai a tab away, and returns the Thai @ci",
   async ({ page, write }) => {
     await write({ tags: tag('demo="recovery" lang="en"') + tag('demo="recovery" lang="th"') });
     const { host, run, status, output } = elementOn(page);
@@ -134,7 +134,7 @@ test("the verdict and the hex dump cover the whole output, or only the chosen se
     }
   });
 
-test("Watch plays the reader's flags @smoke",
+test("Watch plays the reader's flags @ci",
   async ({ page, write }) => {
     await write({ lang: "th", tags: tag('demo="dedup" section="resend" seq="3..5"') });
     const { host, status, tab: tabOf } = elementOn(page, 0, "th");

@@ -17,7 +17,7 @@ const wasmFiles = (paths) => paths.filter((path) => path.endsWith(".wasm"));
 
 const lang = "th";
 
-test("all three demos are identical, and the author's text stays until then @smoke",
+test("all three demos are identical, and the author's text stays until then @ci @firefox",
   async ({ page, site, write }) => {
     const seen = await watch(page, site.url);
     const tags = names.map((name) => tag(`demo="${name}" lang="${lang}"`)).join("");
@@ -112,7 +112,7 @@ test("changed attributes apply to the next run; an invalid one is reported, not 
     expect(seen).toEqual([]);
   });
 
-test("events, methods and properties: an author runs, waits, stops and reads @smoke",
+test("events, methods and properties: an author runs, waits, stops and reads @ci @firefox",
   async ({ page, site, write }) => {
     const heard = await hear(page);
     await write({ tags: tag('demo="recovery" lang="en"') });

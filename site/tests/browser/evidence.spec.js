@@ -39,7 +39,7 @@ const distanceFromEnd = (pane) =>
   pane.evaluate(({ scrollHeight, scrollTop, clientHeight }) =>
     Math.round(scrollHeight - scrollTop - clientHeight));
 
-test("the tabs work by keyboard, and follow the playhead @smoke", async ({ page, site }) => {
+test("the tabs work by keyboard, and follow the playhead @ci", async ({ page, site }) => {
   const { t, tab, pane, axis, chart, menu } = await open({ page, site });
   await expect(chart("under-replicated").locator("b")).toHaveText("4"); // with __consumer_offsets
   await tab("charts").press("ArrowLeft");

@@ -6,7 +6,7 @@ import { test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
 import { openLesson, openStepMode, playgroundOf } from "../support/playground.js";
 
-test("the check plays on a button, or by itself once solved, and changes nothing @smoke",
+test("the check plays on a button, or by itself once solved, and changes nothing @ci",
   async ({ page, site }) => {
     const play = await openLesson({ page, site }, `<klog-playground commands="send"
       goal="send cake&#10;expect log=tea,rice,cake"></klog-playground>`);

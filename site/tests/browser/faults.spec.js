@@ -48,7 +48,7 @@ for (const [name, file, fault, errors] of [
     ["network", "not-wasm"]],
   ["the module never comes", WASM, silent, ["stalled"]],
   ["half of the module comes", WASM, halfway("stallsAt"), ["stalled"]],
-  ["the worker dies of its first message @smoke", WORKER,
+  ["the worker dies of its first message @ci", WORKER,
     begunWith("onmessage = () => globalThis.close();"), ["worker-died"]],
 ]) {
   test(name, async ({ page, site }) => {

@@ -28,7 +28,7 @@ test("the footer is one row, and leads to the page for teachers", async ({ page,
   await expect(page).toHaveURL(`${site.url}en/teach.html`);
 });
 
-test("clearing asks first, and offers to save @smoke", async ({ page, site }) => {
+test("clearing asks first, and offers to save @ci", async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 664 });
   await restoreStorage({ page, site }, WORK);
   await page.goto(`${site.url}en/teach.html`);

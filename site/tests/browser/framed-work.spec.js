@@ -42,7 +42,7 @@ async function openFrame({ page, site, other }, path) {
 }
 
 for (const [kind, { path, solve }] of Object.entries(FRAMES)) {
-  test(`a framed ${kind} is saved to a file, and posts that it is solved on each visit @smoke`,
+  test(`a framed ${kind} is saved to a file, and posts that it is solved on each visit @ci`,
     async ({ page, site, other }) => {
       const frame = await openFrame({ page, site, other }, path);
       const button = (key) => frame.getByRole("button", { name: text("en", key), exact: true });
@@ -69,7 +69,7 @@ for (const [kind, { path, solve }] of Object.entries(FRAMES)) {
     });
 }
 
-test("embed.html explains a wrong file, and has the buttons only for an exercise @smoke",
+test("embed.html explains a wrong file, and has the buttons only for an exercise @ci",
   async ({ page, site, other }) => {
     const frame = await openFrame({ page, site, other }, FRAMES.embed.path);
     await frame.locator("footer input")

@@ -7,7 +7,7 @@ import { guideOf } from "../support/guide.js";
 import { EXAMPLE } from "../support/incident.js";
 import { openLesson } from "../support/playground.js";
 
-test("a switch replays the busy kitchen with either protocol @smoke", async ({ page, site }) => {
+test("a switch replays the busy kitchen with either protocol @ci", async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${site.url}en/10-groups.html#kip-848`);
   const { element, list } = guideOf(page, "golden-busy-member-classic");

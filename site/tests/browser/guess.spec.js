@@ -19,7 +19,7 @@ async function open({ page, site }) {
     answer: page.locator(".answer > p").first() };
 }
 
-test("a guess by keyboard plays its step, says why, and is remembered until cleared @smoke",
+test("a guess by keyboard plays its step, says why, and is remembered until cleared @ci",
   async ({ page, site }) => {
     const { element, steps, question, verdict, answer, hasStatuses } = await open({ page, site });
     await steps.nth(2).press("Enter");

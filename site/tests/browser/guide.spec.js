@@ -19,7 +19,7 @@ async function open({ page, site }, id = "playground-kill-leader") {
 
 const saved = (page) => page.evaluate((key) => localStorage.getItem(key), KEY);
 
-test("the steps follow presses, the scrubber, free play, Undo and Run @smoke",
+test("the steps follow presses, the scrubber, free play, Undo and Run @ci @firefox",
   async ({ page, site }) => {
     const { list, steps, timeline, status, button, choose, fault, hasStatuses } =
       await open({ page, site });

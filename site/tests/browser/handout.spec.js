@@ -46,7 +46,7 @@ test("paper has the whole stage, an unseen lesson's too, and no answer before th
     await expect(unseen).not.toHaveAttribute("data-heard");
   });
 
-test("paper has no later step's words, and no transcript, before the guess @smoke",
+test("paper has no later step's words, and no transcript, before the guess @ci",
   async ({ page, site }) => {
     const { element } = await openLesson({ page, site },
       lesson('loading="eager" views="picture transcript"',

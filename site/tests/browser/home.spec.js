@@ -30,7 +30,7 @@ async function openCluster({ page, site }) {
 test.use({ reducedMotion: "reduce" });
 
 for (const [path, width, height] of [["en/", 1366, 768], ["", 390, 844]]) {
-  test(`at ${width} px the first screen doubles tea, and its switch prevents that @smoke`,
+  test(`at ${width} px the first screen doubles tea, and its switch prevents that @ci`,
     async ({ page, site }) => {
       await page.setViewportSize({ width, height });
       await page.goto(`${site.url}${path}index.html`);
@@ -167,7 +167,7 @@ for (const [path, width] of [["en/", 1366], ["", 320]]) {
     });
 }
 
-test("one button runs the three whole demos, whose output is a press away @smoke",
+test("one button runs the three whole demos, whose output is a press away @ci",
   async ({ page, site }) => {
     await page.goto(`${site.url}en/index.html#resend`);
     const { run, cards, verdicts, runAll } = demoCardsOn(page, "en");

@@ -11,7 +11,7 @@ import { html } from "../support/server.js";
 const forbidden = (answer) => ({ ...html(answer), status: 403 });
 
 for (const [key, fault] of [["blocked", forbidden], ["blocked-html", html]]) {
-  test(`a filter's answer for the engine gives error.${key} @smoke`, async ({ page, site }) => {
+  test(`a filter's answer for the engine gives error.${key} @ci`, async ({ page, site }) => {
     site.spoil(/\.wasm$/, fault);
     const { alert } = await openLesson({ page, site },
       '<klog-playground preset="retry" loading="eager"></klog-playground>');
@@ -21,7 +21,7 @@ for (const [key, fault] of [["blocked", forbidden], ["blocked-html", html]]) {
   });
 }
 
-test("an exercise about settings has Settings, and prints them @smoke", async ({ page, site }) => {
+test("an exercise about settings has Settings, and prints them @ci", async ({ page, site }) => {
   const { element, button, status, t } = await openLesson({ page, site }, `
     <klog-playground views="cluster" loading="eager" commands="producer"
       setup="config mode=kafka replicas=3\nproducer checkout acks=1\nload 2/s\nwait 2s"

@@ -26,7 +26,7 @@ async function expectToFail(page, ...keys) {
   await expect(host.getByRole("button", { name: text("en", "run.reload") })).toHaveCount(0);
 }
 
-test("a theme's copy buttons change neither an exercise nor its saved work @smoke",
+test("a theme's copy buttons change neither an exercise nor its saved work @ci",
   async ({ page, site }) => {
     const { press, status, element, t } = await openLesson({ page, site }, exercise());
     await press("retry");
@@ -45,7 +45,7 @@ test("a theme's copy buttons change neither an exercise nor its saved work @smok
     await expect(status).toHaveText(t("play.solved"));
   });
 
-test("pages that differ only in their query keep a script each, and say what is true @smoke",
+test("pages that differ only in their query keep a script each, and say what is true @ci",
   async ({ page, site }) => {
     const first = await openLesson({ page, site }, exercise());
     await first.press("retry");
@@ -57,7 +57,7 @@ test("pages that differ only in their query keep a script each, and say what is 
     await expect(page.getByText(first.t("play.earlier-or-other"))).toBeVisible();
   });
 
-test("scripts whose line ends Git has converted still load @smoke @firefox",
+test("scripts whose line ends Git has converted still load @ci @firefox",
   async ({ page, site, write }) => {
     site.spoil(/\/embed\/.*\.js$/, edited(/\n/g, "\r\n"));
     await write({ sealed: false, tags: `${tag('demo="recovery"')}
@@ -70,14 +70,14 @@ test("scripts whose line ends Git has converted still load @smoke @firefox",
       .toMatchObject({ ok: true });
   });
 
-test("a script that the host has minified is refused, and no reload is advised @smoke",
+test("a script that the host has minified is refused, and no reload is advised @ci",
   async ({ page, site, write }) => {
     site.spoil(/klog-views/, edited(/\n$/, ""));
     await write();
     await expectToFail(page, "error.integrity");
   });
 
-test("a script that an optimiser has moved names base, which cures it @smoke",
+test("a script that an optimiser has moved names base, which cures it @ci",
   async ({ page, site, write }) => {
     put(site, "cache/min/klog-demo.js", bytesOf("klog-demo.js"));
     await write({ files: "/cache/min/", sealed: false });
@@ -86,14 +86,14 @@ test("a script that an optimiser has moved names base, which cures it @smoke",
     await expectToRun(page);
   });
 
-test("a server that does not know .wasm is named as the cause @smoke",
+test("a server that does not know .wasm is named as the cause @ci",
   async ({ page, site, write }) => {
     site.spoil(/\.wasm$/, (answer) => ({ ...answer, status: 404 }));
     await write();
     await expectToFail(page, "error.missing", "error.serve-wasm");
   });
 
-test("files that redirect to storage need CORS, and say so @smoke",
+test("files that redirect to storage need CORS, and say so @ci",
   async ({ page, site, other, write }) => {
     for (const name of [fileOf("klog-views", ".js"), fileOf("klog-worker", ".js"),
       fileOf("klog.lzma", ".wasm")]) {
@@ -121,7 +121,7 @@ test("a page that is cross-origin isolated runs files from its own and another o
     }
   });
 
-test("a preview of other flags is labelled, and a section that is left out says so @smoke",
+test("a preview of other flags is labelled, and a section that is left out says so @ci",
   async ({ page, write }) => {
     await write({ tags: ["preview", 'preview seq="3..4"', 'resend="false"']
       .map((flags) => tag(`demo="dedup" section="resend" ${flags}`)).join("") });

@@ -66,7 +66,7 @@ function ask(page, target, how = {}) {
   }, { target, how });
 }
 
-test("all three demos are the golden files @smoke", async ({ page, site }) => {
+test("all three demos are the golden files @ci", async ({ page, site }) => {
   await open({ page, site });
   for (const [target, name] of /** @type {const} */ ([
     ["/v1/demos/produce?truncate-tail", "03-produce"], ["/v1/demos/dedup?resend", "07-idem"],
@@ -122,7 +122,7 @@ test("the example's scenario can be edited and played", async ({ page, site }) =
   await expect(widget.body).toHaveText(/^> send cake.*APPEND at offset 0/s);
 });
 
-test("a segment of the reader's is told, a file too large is refused @smoke",
+test("a segment of the reader's is told, a file too large is refused @ci",
   async ({ page, site }) => {
     const widget = await open({ page, site });
     const kafka = dumps.find(({ story }) => story === "Kafka's own");

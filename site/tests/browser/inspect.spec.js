@@ -36,7 +36,7 @@ for (const worker of ["undefined", "false"]) {
   });
 }
 
-test("a file that a reader picks, torn or no segment at all @smoke", async ({ page, site }) => {
+test("a file that a reader picks, torn or no segment at all @ci", async ({ page, site }) => {
   await page.goto(author(site, `${made}
     const klog = await loadKlog();
     const words = [];

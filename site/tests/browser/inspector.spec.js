@@ -27,7 +27,7 @@ async function open({ page, site }) {
       input.setInputFiles({ name, buffer, mimeType: "text/plain" }) };
 }
 
-test("a damaged segment is reported, and never uploaded @smoke", async ({ page, site }) => {
+test("a damaged segment is reported, and never uploaded @ci @firefox", async ({ page, site }) => {
   const { element, status, choose } = await open({ page, site });
   expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
   await choose(damaged);
@@ -41,7 +41,7 @@ test("a damaged segment is reported, and never uploaded @smoke", async ({ page, 
     .toMatch(/^[^,]*inspector[^,]*$/);
 });
 
-test("a torn tail is cut, and intact batches are not @smoke", async ({ page, site }) => {
+test("a torn tail is cut, and intact batches are not @ci @firefox", async ({ page, site }) => {
   const { element, choose } = await open({ page, site });
   const downloadButton = element.getByRole("button", { name: t("inspect.download") });
   await choose(segment.subarray(0, 600));

@@ -24,7 +24,7 @@ async function open({ page, site }, path = "en/primer.html") {
   return { ...guide, stage: guide.element.locator("[part=picture]") };
 }
 
-test("the transport and the slider show in their turn, and move nothing @smoke @firefox",
+test("the transport and the slider show in their turn, and move nothing @ci @firefox",
   async ({ page, site }) => {
     const { element, list, steps, sentence, timeline, button, play } = await open({ page, site });
     const [slider, sliderRow] = [list.getByRole("slider"), list.locator(".guide-slider")];
@@ -51,7 +51,7 @@ test("the transport and the slider show in their turn, and move nothing @smoke @
     await expect(timeline).toBeFocused();
   });
 
-test("an author's lesson has its transport and its slider from the start @smoke",
+test("an author's lesson has its transport and its slider from the start @ci",
   async ({ page, site }) => {
     const { button } = await openLesson({ page, site },
       SLIDER_LESSON.replace("setup=", 'layout="lesson" loading="eager" setup='));
@@ -61,7 +61,7 @@ test("an author's lesson has its transport and its slider from the start @smoke"
 
 for (const name of BASICS) {
   test(`${name}: a reader who presses each step at once can read every note and term`,
-    { tag: name === "primer" ? "@smoke" : [] }, async ({ page, site }) => {
+    { tag: name === "primer" ? "@ci" : [] }, async ({ page, site }) => {
       await open({ page, site }, `en/${name}.html`);
       for (const each of await page.locator("main > .part ol.guide").all()) {
         const { list, steps, sentence, play } =
@@ -96,7 +96,7 @@ test("after a switch, the list says once which notes are older", async ({ page, 
 test.describe("on a phone", () => {
   test.use({ viewport: PHONE });
 
-  test("each next step is in view, and the picture leaves with its steps @smoke @firefox",
+  test("each next step is in view, and the picture leaves with its steps @ci @firefox",
     async ({ page, site }) => {
       const { list, steps, stage } = await open({ page, site });
       const choice = list.locator(".guess-choices button").first();
@@ -137,7 +137,7 @@ test.describe("on a phone", () => {
 });
 
 for (const viewport of [LAPTOP, PHONE]) {
-  test(`at ${viewport.width} px, Tab shows an exercise's picture with its controls @smoke`,
+  test(`at ${viewport.width} px, Tab shows an exercise's picture with its controls @ci`,
     async ({ page, site }) => {
       await page.setViewportSize(viewport);
       await page.goto(`${site.url}en/primer.html#exercise`);
@@ -154,7 +154,7 @@ for (const viewport of [LAPTOP, PHONE]) {
     });
 }
 
-test("one button opens and closes all folds @smoke", async ({ page, site }) => {
+test("one button opens and closes all folds @ci", async ({ page, site }) => {
   await open({ page, site });
   const [folds, opened] = [page.locator(".fold"), page.locator(".fold[open]")];
   await expect(opened).toHaveCount(0);
@@ -167,7 +167,7 @@ test("one button opens and closes all folds @smoke", async ({ page, site }) => {
 
 for (const [name, demo] of [["03-produce", "produce"], ["07-idem", "dedup"],
   ["recovery", "recovery"]]) {
-  test(`${name} runs its whole demo outside the folds @smoke`, async ({ page, site }) => {
+  test(`${name} runs its whole demo outside the folds @ci`, async ({ page, site }) => {
     await page.goto(`${site.url}${name}.html`);
     const { run, status } = demoOf(page.locator("main > .part klog-demo:not([section])"), "th");
     await run.click();

@@ -16,7 +16,7 @@ async function open({ page, site }) {
   return { ...guide, note, stage: guide.element.locator("[part=picture]") };
 }
 
-test("a step's note is the announced sentence, and a finished step leads back to it @smoke",
+test("a step's note is the announced sentence, and a finished step leads back to it @ci",
   async ({ page, site }) => {
     const { element, steps, sentence, note } = await open({ page, site });
     await expect(element.getByRole("group", { name: "Partitions and keys" })).toBeAttached();
@@ -47,7 +47,7 @@ test("the first step is the first button after the header", async ({ page, site 
   await expect(steps.first()).toBeFocused();
 });
 
-test("Timeline opens under an unchanged picture, and is remembered @smoke",
+test("Timeline opens under an unchanged picture, and is remembered @ci",
   async ({ page, site }) => {
     const { element, stage, steps, button } = await open({ page, site });
     const lanes = element.locator(".lanes svg");
@@ -84,7 +84,7 @@ test("the menu has the script, the tools and the picture key, by keyboard", asyn
   await expect(button("player.state")).toHaveCount(0);
 });
 
-test("an author chooses the layout with one attribute @smoke", async ({ page, site }) => {
+test("an author chooses the layout with one attribute @ci", async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const { element, sentence, button } = await openLesson({ page, site }, `
     <klog-playground layout="lesson">

@@ -9,7 +9,7 @@ import { usePrintStyles } from "../support/print.js";
 
 const TWICE = 'controls="retry share" script="send tea --drop ack" goal="expect log=tea,tea"';
 
-test("an exercise has feedback, hints and a solution that keeps the reader's script @smoke",
+test("an exercise has feedback, hints and a solution that keeps the reader's script @ci",
   async ({ page, site }) => {
     const play = await openLesson({ page, site }, `
       <klog-playground setup="send tea --drop ack" commands="resend wait" solution="resend"

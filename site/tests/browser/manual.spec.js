@@ -18,7 +18,7 @@ async function lookUpFlag(page) {
   await expect(page.getByRole("cell", { name: "--advertise" })).toBeInViewport();
 }
 
-test("the header leads to the manual, which has a sidebar and a search @smoke",
+test("the header leads to the manual, which has a sidebar and a search @ci",
   async ({ page, site }) => {
     const logged = listen(page);
     await page.goto(`${site.url}glossary.html`);
@@ -32,7 +32,7 @@ test("the header leads to the manual, which has a sidebar and a search @smoke",
     expect(logged).toEqual([]);
   });
 
-test("a lesson's program leads to klog's source @smoke", async ({ page, site }) => {
+test("a lesson's program leads to klog's source @ci", async ({ page, site }) => {
   await page.goto(`${site.url}en/primer.html#code-readers`);
   await page.getByText(text("en", "page.program.run")).click();
   await expect(page.getByRole("link", { name: text("en", "page.program.ownKafka") })).toBeVisible();

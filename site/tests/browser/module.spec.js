@@ -4,7 +4,7 @@ import { expect } from "@playwright/test";
 
 import { author, test } from "../support/fixture.js";
 
-test("a module finds its worker and its program beside itself @smoke", async ({ page, site }) => {
+test("a module finds its worker and its program beside itself @ci", async ({ page, site }) => {
   await page.goto(author(site, `
     const names = () => Object.getOwnPropertyNames(globalThis)
       .filter((name) => !name.startsWith("__pw")); // the test driver's own

@@ -28,7 +28,7 @@ const golden = readFileSync(fileURLToPath(
 
 const lang = "th";
 
-test("with all parts added, every page and every demo runs without a server @smoke",
+test("with all parts added, every page and every demo runs without a server @ci",
   async ({ page, server }) => {
     test.slow();
     const build = built();

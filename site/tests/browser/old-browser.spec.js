@@ -18,7 +18,7 @@ function age() {
   delete window.ShadowRoot.prototype.adoptedStyleSheets;
 }
 
-test("the course, the zip and the single file in an old browser @smoke",
+test("the course, the zip and the single file in an old browser @ci",
   async ({ page, site, disk }) => {
     const errors = [];
     page.on("pageerror", (error) => errors.push(error));
@@ -34,7 +34,7 @@ test("the course, the zip and the single file in an old browser @smoke",
   });
 
 for (const by of ["classic", "all"]) {
-  test(`the elements in an old browser (${by}) @smoke`, async ({ page, write }) => {
+  test(`the elements in an old browser (${by}) @ci`, async ({ page, write }) => {
     await page.addInitScript(age);
     await write({ by, tags: `${tag("")}<pre>$ klog idem-demo</pre><klog-quote></klog-quote>
       <klog-playground><pre>send tea</pre></klog-playground>` });
@@ -50,7 +50,7 @@ for (const by of ["classic", "all"]) {
 
 // The module cannot start with the first limit, and cannot grow far enough with the second.
 for (const pages of [50, 420]) {
-  test(`a level says so if wasm may have only ${pages} pages of memory @smoke`,
+  test(`a level says so if wasm may have only ${pages} pages of memory @ci`,
     async ({ playwright, site, browserName }) => {
       test.skip(browserName !== "chromium", "the limit is a flag of V8");
       const { launchOptions } = launching;

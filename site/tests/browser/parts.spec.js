@@ -20,7 +20,7 @@ async function openChapter({ page, site }, name) {
   return guide;
 }
 
-test("a chapter fetches each part when it is opened @smoke", async ({ page, site }) => {
+test("a chapter fetches each part when it is opened @ci", async ({ page, site }) => {
   const { element, steps } = await openChapter({ page, site }, "primer");
   await steps.first().click();
   expect(partsOf(site)).not.toContain("action-bar"); // the exercise is far below

@@ -27,7 +27,7 @@ async function walk({ next, steps }, look) {
   return seen;
 }
 
-test("the keyboard goes forwards and backwards @smoke", async ({ page, site }) => {
+test("the keyboard goes forwards and backwards @ci", async ({ page, site }) => {
   await page.setViewportSize({ width: 1280, height: 1100 });
   const { image, status, counter, next, back, first, last, steps } =
     await openPicture({ page, site }, "th", "batch");

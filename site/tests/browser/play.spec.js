@@ -5,7 +5,7 @@ import { expect } from "@playwright/test";
 import { author, test } from "../support/fixture.js";
 import { examples } from "../support/scenarios.js";
 
-test("every example scenario prints its golden output @smoke", async ({ page, site }) => {
+test("every example scenario prints its golden output @ci", async ({ page, site }) => {
   await page.goto(author(site, "window.klog = await loadKlog(); say(window.klog.rung);"));
   await expect(page.getByRole("status")).toHaveText("url");
   expect(examples).not.toHaveLength(0);

@@ -27,7 +27,7 @@ async function open(given, lines, lang = "en") {
     next: named("player.next") };
 }
 
-test("the scrubber, Back and Next move by events @smoke", async ({ page, site }) => {
+test("the scrubber, Back and Next move by events @ci", async ({ page, site }) => {
   const { scrubber, sentence, back, next, lanes } = await open({ page, site }, RETRY);
   await expect(next).toBeDisabled();
   await scrubber.press("Home");
@@ -47,7 +47,7 @@ test("the scrubber, Back and Next move by events @smoke", async ({ page, site })
   await expect(sentence).toContainText("drops the ack");
 });
 
-test("a note on Kafka shows from its step on, until closed @smoke", async ({ page, site }) => {
+test("a note on Kafka shows from its step on, until closed @ci", async ({ page, site }) => {
   const { element, scrubber, back } = await open({ page, site },
     ["config replicas=2", "crash A", "wait 1m", "elect B"]);
   const note = element.getByRole("note");

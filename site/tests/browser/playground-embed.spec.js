@@ -12,7 +12,7 @@ import { html } from "../support/server.js";
 const example = (name) =>
   readFileSync(new URL(`../../content/scenarios/${name}`, import.meta.url), "utf8");
 
-test("an exercise is marked, and the engine loads only on a click @smoke", async ({
+test("an exercise is marked, and the engine loads only on a click @ci", async ({
   page, site,
 }) => {
   const play = await openLesson({ page, site }, `

@@ -5,7 +5,7 @@ import { expect } from "@playwright/test";
 import { test } from "../support/fixture.js";
 import { openLesson } from "../support/playground.js";
 
-test("the stage shows a zombie leader, a kill and no leader @smoke", async ({ page, site }) => {
+test("the stage shows a zombie leader, a kill and no leader @ci", async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const play = await openLesson({ page, site },
     `<klog-playground loading="eager" views="log script"></klog-playground>`);

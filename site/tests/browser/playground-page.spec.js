@@ -56,7 +56,7 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
   });
 }
 
-test("each mode keeps its script, through a typo and a reload @smoke", async ({ page, site }) => {
+test("each mode keeps its script, through a typo and a reload @ci", async ({ page, site }) => {
   const play = await openStepMode(page, urlOf(site));
   const mine = "config mode=kafka replicas=2\nwait 1s\n";
   await play.press("send");
@@ -133,7 +133,7 @@ test("with Save-Data the cluster waits for a press", async ({ page, site }) => {
   await expect(play.element.locator(".timeline")).toBeVisible();
 });
 
-test("a first visit runs, and saves nothing until a press @smoke", async ({ page, site }) => {
+test("a first visit runs, and saves nothing until a press @ci", async ({ page, site }) => {
   const saved = () => page.evaluate(() => Object.values(localStorage).join());
   const play = await openPlayground(page, urlOf(site));
   await expect(play.script).toHaveValue(/\nwait (?!2[01]s)\w+\n$/);

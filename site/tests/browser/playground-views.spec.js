@@ -52,7 +52,7 @@ test("the log view has no lanes, and the script view marks the playhead's line",
   await expect.poll(marked).toBeLessThan(second);
 });
 
-test("a follower's byte can be flipped @smoke", async ({ page, site }) => {
+test("a follower's byte can be flipped @ci", async ({ page, site }) => {
   const play = await open({ page, site }, "config replicas=2\nsend tea\nreplicate", "none",
     "picture script bytes");
   await play.element.getByRole("button", { name: "tea, offset 0 on B" }).click();

@@ -39,7 +39,7 @@ async function recordEvents(page) {
   return () => page.evaluate(() => window.events);
 }
 
-test("a retry is a duplicate until the producer is idempotent @smoke", async ({ page, site }) => {
+test("a retry is a duplicate until the producer is idempotent @ci @firefox", async ({ page, site }) => {
   const messages = listen(page);
   const play = await embed({ page, site }, "retry");
   await play.press("drop-ack", "retry");

@@ -30,7 +30,7 @@ for (const [name, fault] of Object.entries({
   });
 }
 
-test("child-src 'none': the main thread runs the engine, and the page says why @smoke",
+test("child-src 'none': the main thread runs the engine, and the page says why @ci @firefox",
   async ({ page, site }) => {
     site.spoil(EVERYTHING, under(policyWith("child-src", ["'none'"])));
     const { alert } = await expectRun({ page, site }, "th");

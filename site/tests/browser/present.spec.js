@@ -34,7 +34,7 @@ async function clickerOn(page) {
 const expectShown = (element, words) =>
   expect(element.locator(".slide-step")).toHaveText(words, { useInnerText: true });
 
-test("a clicker walks a presentation, and then reaches the deck @smoke",
+test("a clicker walks a presentation, and then reaches the deck @ci",
   async ({ page, site }) => {
     const { element, expectCells } = await openLesson({ page, site }, `
       <klog-playground present>${STEPS}</klog-playground>

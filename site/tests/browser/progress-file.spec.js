@@ -45,7 +45,7 @@ test("one file carries a solved incident to another path, the zip and the single
     }
   });
 
-test("the summary knows the right answers @smoke", async ({ page }) => {
+test("the summary knows the right answers @ci", async ({ page }) => {
   const guesses = JSON.parse(storedBy("guesses.json")["kaen-log /"]).answers;
   const quizzes = JSON.parse(JSON.parse(recorded("local-storage.json")[0].text)["kaen-log /"]);
   const answers = { ...quizzes.answers, ...guesses };

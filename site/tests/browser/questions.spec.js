@@ -56,7 +56,7 @@ test("a question explains each answer, and has one right answer", async ({ page,
   }
 });
 
-test("a question works by keyboard, and announces its result once @smoke",
+test("a question works by keyboard, and announces its result once @ci",
   async ({ page, site }) => {
     const { radios, check, status } = (await openChapter({ page, site }, "th")).quiz();
     await check.press("Enter");

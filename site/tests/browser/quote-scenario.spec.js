@@ -26,7 +26,7 @@ const quote = (block, attributes = "") =>
   `<pre>${block}</pre>\n<klog-quote ${attributes}></klog-quote>`;
 const commands = (...lines) => lines.map((line) => `> ${line}\n…`).join("\n");
 
-test("one Run judges every quote of its scenario, without the views @smoke @fast", async ({
+test("one Run judges every quote of its scenario, without the views @fast", async ({
   page, site, write,
 }) => {
   const seen = await watch(page, site.url);
@@ -45,7 +45,7 @@ test("one Run judges every quote of its scenario, without the views @smoke @fast
   expect(seen).toEqual([]);
 });
 
-test("the reader edits the commands up to a block, and changes no other quote @smoke", async ({
+test("the reader edits the commands up to a block, and changes no other quote @ci", async ({
   page, write,
 }) => {
   await write({ tags: quote(FETCH, PLAY) + quote(WAKES) + quote(commands("roll")) });
@@ -78,7 +78,7 @@ test("the reader edits the commands up to a block, and changes no other quote @s
   await expect(status).toHaveText(/^Identical/);
 });
 
-test("Watch plays a block from the state before it, and Files has its end @smoke", async ({
+test("Watch plays a block from the state before it, and Files has its end @ci", async ({
   page, site, write,
 }) => {
   const seen = await watch(page, site.url);
@@ -144,7 +144,7 @@ test("a verdict goes when a command above it changes", async ({ page, write }) =
   await expect.poll(() => statesOn(page)).toEqual(["same", "differs", "same"]);
 });
 
-test("a scenario runs from a disk, with Watch @smoke", async ({ page }) => {
+test("a scenario runs from a disk, with Watch @ci", async ({ page }) => {
   const root = makeFolder();
   cpSync(folder, join(root, "kaen-log"), { recursive: true });
   writeFileSync(join(root, "a.html"),

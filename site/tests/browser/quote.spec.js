@@ -26,7 +26,7 @@ const RECOVERY = String(golden("recovery.txt")).split("\n")[0];
 const quote = (block, attributes = `run="${COMMAND}"`) =>
   `<pre><code>${block}</code></pre>\n<p><klog-quote ${attributes}></klog-quote></p>`;
 
-test("one Run judges every quote of its command, with the small module @smoke @fast", async ({
+test("one Run judges every quote of its command, with the small module @fast", async ({
   page, site, write,
 }) => {
   const seen = await watch(page, site.url);
@@ -47,7 +47,7 @@ test("one Run judges every quote of its command, with the small module @smoke @f
   expect(seen).toEqual([]);
 });
 
-test("by keyboard, the reader's own flags change no other quote @smoke", async ({
+test("by keyboard, the reader's own flags change no other quote @ci", async ({
   page, write,
 }) => {
   await write({ tags: quote(RESEND) + quote(RESEND, "") });
@@ -77,7 +77,7 @@ test("by keyboard, the reader's own flags change no other quote @smoke", async (
   await expect(command).toHaveValue(COMMAND);
 });
 
-test("only Watch loads the views and the whole engine, and plays the quoted part @smoke", async ({
+test("only Watch loads the views and the whole engine, and plays the quoted part @ci", async ({
   page, site, write,
 }) => {
   const seen = await watch(page, site.url);
@@ -97,7 +97,7 @@ test("only Watch loads the views and the whole engine, and plays the quoted part
   expect(seen).toEqual([]);
 });
 
-test("no verdict outlives its block, its command or its place @smoke", async ({ page, write }) => {
+test("no verdict outlives its block, its command or its place @ci", async ({ page, write }) => {
   await write({ tags: quote(RESEND) + quote(RESEND, "") });
   const { host, run, status } = quoteOn(page);
   for (const [change, states] of [
@@ -191,7 +191,7 @@ test('loading="lazy" starts the engine, and runs nothing', async ({ page, write 
   expect(await heard("run")).toEqual([]);
 });
 
-test("it runs from a disk @smoke", async ({ page }) => {
+test("it runs from a disk @ci", async ({ page }) => {
   const root = makeFolder();
   cpSync(folder, join(root, "kaen-log"), { recursive: true });
   writeFileSync(join(root, "บท.html"),
@@ -202,7 +202,7 @@ test("it runs from a disk @smoke", async ({ page }) => {
   await expect(status).toHaveText(pattern("th", "quote.same"));
 });
 
-test("Files shows what the reader's own command wrote, in memory @smoke", async ({
+test("Files shows what the reader's own command wrote, in memory @ci", async ({
   page, site, write,
 }) => {
   const seen = await watch(page, site.url);

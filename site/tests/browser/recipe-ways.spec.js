@@ -115,7 +115,7 @@ async function expectWorksOffline(page, host, pathOf) {
 
 for (const lang of ["en", "th"]) {
   test(`the quick start runs from disk, at the root and under a sub-path (${lang})`,
-    { tag: lang === "en" ? "@smoke" : [] },
+    { tag: lang === "en" ? "@ci" : [] },
     async ({ page, author }) => {
       test.slow(); // it packs and installs the package
       const dir = emptyProject();

@@ -17,7 +17,7 @@ async function restyleCounts(page, action) {
     .map(({ args }) => args.elementCount ?? 0);
 }
 
-test("a running cluster never restyles most of its player @smoke", async ({ page, site }) => {
+test("a running cluster never restyles most of its player @ci", async ({ page, site }) => {
   const browserName = page.context().browser().browserType().name();
   test.skip(browserName !== "chromium", "only Chromium records such a trace");
   await page.goto(`${site.url}en/playground.html`);

@@ -29,7 +29,7 @@ async function solveLastExercise(page, site, solved) {
 
 for (const [width, height] of [[1366, 768], [390, 664]]) {
   test(`at ${width} px, Basics leads to its first level, and that to its first incident`,
-    { tag: width === 390 ? "@smoke" : [] }, async ({ page, site }) => {
+    { tag: width === 390 ? "@ci" : [] }, async ({ page, site }) => {
       await page.setViewportSize({ width, height });
       await solveLastExercise(page, site, EARLIER);
       await expectUncovered(page.getByRole("heading", { name: "You have finished Basics" }));

@@ -25,7 +25,7 @@ async function openWithFlags(given, lang, name) {
   return demo;
 }
 
-test("all three demos are identical, with one worker @smoke @fast", async ({ page, site }) => {
+test("all three demos are identical, with one worker @fast @firefox", async ({ page, site }) => {
   await open({ page, site }, "th", "produce");
   for (const name of DEMO_NAMES) {
     const { run, status, alert } = demoOn(page, "th", name);

@@ -14,7 +14,7 @@ async function open(fixtures, attributes = "") {
   return { ...play, named, axis, run: play.button("run.run"), pause: play.button("player.pause") };
 }
 
-test("a fault acts during Run, and can be undone or moved @smoke @fast", async ({ page, site }) => {
+test("a fault acts during Run, and can be undone or moved @fast", async ({ page, site }) => {
   const { element, run, pause, script, named, axis, button, settled } = await open({ page, site },
     `script="config mode=kafka replicas=3\nload 3/s\nwait 6s"`);
   await run.click();

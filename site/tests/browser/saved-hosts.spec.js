@@ -18,7 +18,7 @@ async function expectDemoOffline(page, server, path) {
     .toMatchObject({ state: "same" });
 }
 
-test("a CDN adds a script to each page, and delays all that do not opt out @smoke",
+test("a CDN adds a script to each page, and delays all that do not opt out @ci",
   async ({ page, server }) => {
     server.spoil(PAGES, (answer) => bare({ ...answer, body: Buffer.from(`${answer.body}`
       .replace(/<script (?!data-cfasync="false"|type=)/g, '<script type="delayed" ')
@@ -53,7 +53,7 @@ const OTHER_PAGE = Buffer.from("<!doctype html><h1>Another project</h1>");
 for (const [name, swJS] of [
   ["nothing", null], ["its page", OTHER_PAGE], ["its own worker", Buffer.from("// a worker\n")],
 ]) {
-  test(`another project at the address, with ${name} as sw.js, can be reached @smoke`,
+  test(`another project at the address, with ${name} as sw.js, can be reached @ci`,
     async ({ page, server }) => {
       const foot = await save(page, `${server.origin}/en/`, "en");
       await page.evaluate(() => localStorage.setItem("kaen-log /", "{}"));

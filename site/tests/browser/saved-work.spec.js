@@ -20,7 +20,7 @@ const fillStorage = (page) => page.addInitScript(() => {
   };
 });
 
-test("a solved incident outlives a second tab and a reworded goal @smoke",
+test("a solved incident outlives a second tab and a reworded goal @ci",
   async ({ page, site, context }) => {
     const second = await openLesson({ page: await context.newPage(), site }, EXAMPLE);
     await second.element.getByRole("slider").waitFor();
@@ -70,7 +70,7 @@ test("switching to a script of the other mode keeps that mode's script", async (
   await expect(page.locator(".other-scripts pre")).toHaveText([/mine/, /tea/]);
 });
 
-test("a link in another tab and an example set the reader's script aside @smoke",
+test("a link in another tab and an example set the reader's script aside @ci",
   async ({ page, site, context }) => {
     const url = `${site.url}en/playground.html`;
     const [mine, theirs] = [2, 3].map((n) => `config mode=kafka replicas=${n}\nwait 1s\n`);

@@ -12,7 +12,7 @@ const searchOn = (page) => ({ box: page.getByRole("searchbox"),
   status: page.getByRole("search").getByRole("status"),
   results: page.getByRole("search").getByRole("listitem").getByRole("link") });
 
-test("the search loads on demand, survives a failure, and works by keyboard @smoke",
+test("the search loads on demand, survives a failure, and works by keyboard @ci @firefox",
   async ({ page, site }) => {
     let requests = 0;
     await page.route(SCRIPT, (route) => requests++ === 0 ? route.fulfill({ body: "" })

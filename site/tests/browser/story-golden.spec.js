@@ -55,7 +55,7 @@ for (const { path, lang } of pagesWith('<ol class="guide"')
     });
 }
 
-test("Run repeats the what-if that is in view, and only the reader's own change differs @smoke",
+test("Run repeats the what-if that is in view, and only the reader's own change differs @ci",
   async ({ page, site }) => {
     await page.goto(`${site.url}en/05-offsets.html`);
     const guide = await playStory(page, "playground-restart-kitchen", "en");

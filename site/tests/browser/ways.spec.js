@@ -77,7 +77,7 @@ test("plain HTML, the folder beside it", async ({ page, author }) => {
   expect(seen).toEqual([]);
 });
 
-test("plain HTML on a disk @smoke", async ({ page }) => {
+test("plain HTML on a disk @ci", async ({ page }) => {
   const folder = await buildByReadme("plain");
   const seen = await watch(page, pathToFileURL(folder).href);
   for (const [name, text] of /** @type {[string, RegExp][]} */ ([["index.html", TEXT],
@@ -88,7 +88,7 @@ test("plain HTML on a disk @smoke", async ({ page }) => {
   expect(seen).toEqual([]);
 });
 
-test("files on another origin, with integrity @smoke", async ({ page, author, files }) => {
+test("files on another origin, with integrity @ci", async ({ page, author, files }) => {
   files.deploy("/", copied());
   files.spoil(/\/kaen-log\//, shared);
   const pages = filledIn(filesOf(join(examples, "other-origin")), `${files.origin}/`,
@@ -100,7 +100,7 @@ test("files on another origin, with integrity @smoke", async ({ page, author, fi
   expect(seen).toEqual([]);
 });
 
-test("a sandboxed frame, on a server that lets nobody read @smoke",
+test("a sandboxed frame, on a server that lets nobody read @ci",
   async ({ page, author, files }) => {
     files.deploy("/", new Map([...filesOf(join(dist, "embed"), "embed/"),
       ["embed.html", readFileSync(join(dist, "embed.html"))]]));

@@ -34,13 +34,13 @@ for (const name of LEVELS) {
   });
 }
 
-offlineTest("a saved course judges an unopened level @smoke", async ({ page, server }) => {
+offlineTest("a saved course judges an unopened level @ci", async ({ page, server }) => {
   await save(page, `${server.origin}/en/`, "en");
   await server.goDown();
   await solve(page, `${server.origin}/${PAGE}`);
 });
 
-diskTest("the zip and the single file judge a level @smoke @firefox", async ({ page, disk }) => {
+diskTest("the zip and the single file judge a level @ci @firefox", async ({ page, disk }) => {
   const heard = listen(page);
   await solve(page, disk.urlOf(PAGE));
   await solve(page, disk.singleURL(`#/${PAGE}`));
@@ -55,7 +55,7 @@ diskTest("in the single file, a link leads to a debrief's program", async ({ pag
   await expect(page.getByText("In your code")).toBeInViewport();
 });
 
-test("the manual's iframe has no header, fits its level and posts each result @smoke",
+test("the manual's iframe has no header, fits its level and posts each result @ci",
   async ({ page, site }) => {
     const manual = readFileSync(new URL("../../docs/workshop.md", import.meta.url), "utf8");
     const html = /```html\n([^]*?)```/.exec(manual)[1]
@@ -81,7 +81,7 @@ test("the manual's iframe has no header, fits its level and posts each result @s
     }
   });
 
-test("without a worker, the page plays the recorded runs and judges nothing @smoke",
+test("without a worker, the page plays the recorded runs and judges nothing @ci",
   async ({ page, site }) => {
     site.spoil(/\.html$/, under(policyWith("worker-src", ["'none'"])));
     const { button, editor, judge, verdict } = await openLevel(page, site.url + PAGE);

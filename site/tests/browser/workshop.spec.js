@@ -13,7 +13,7 @@ const PRODUCE = "en/workshop-produce.html";
 /** One call of a built-in function, which no count of steps interrupts. */
 const HANGS = "a = list(range(300000))\nprint([n in a for n in [-1] * 5000])\n";
 
-test("the starting program fails without an engine, and a row shows its line @smoke",
+test("the starting program fails without an engine, and a row shows its line @ci",
   async ({ page, site }) => {
     await saveData(page);
     const { button, expectVerdict, rows, verdict } = await openLevel(page, site.url + PRODUCE);
@@ -97,7 +97,7 @@ test("a link leads to the debrief's program before the level is solved", async (
   await expect(setUp).toBeInViewport();
 });
 
-test("the keyboard alone solves a level @smoke @firefox", async ({ page, site }) => {
+test("the keyboard alone solves a level @ci @firefox", async ({ page, site }) => {
   const said = listen(page);
   const { editor, expectVerdict } = await openLevel(page, site.url + PRODUCE);
   const press = async (...keys) => {
