@@ -61,7 +61,7 @@ func uvarlongSize(v uint64) int { return (bits.Len64(v|1) + 6) / 7 }
 // Uvarint reads an unsigned varint from the start of b.
 // n is the bytes read; 0: b ends inside the number; below 0: its fifth byte is not its last.
 func Uvarint(b []byte) (v uint32, n int) {
-	for i := 0; i < maxUvarintSize; i++ {
+	for i := range maxUvarintSize {
 		if i >= len(b) {
 			return 0, 0
 		}
@@ -99,7 +99,7 @@ const nowhere = math.MaxInt32
 // n is the bytes read; 0: b ends inside the number; below 0: its tenth byte is not its last.
 func Varlong(b []byte) (v int64, n int) {
 	var u uint64
-	for i := 0; i < maxVarlongSize; i++ {
+	for i := range maxVarlongSize {
 		if i >= len(b) {
 			return 0, 0
 		}

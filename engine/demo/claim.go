@@ -137,8 +137,8 @@ func (c *claimed) removeEarlier() error {
 	if err := c.removeFiles(files, dirs); err != nil {
 		return err
 	}
-	for i := len(dirs) - 1; i >= 0; i-- {
-		if err := c.removeDir(path.Join(c.dir, dirs[i])); err != nil {
+	for _, dir := range slices.Backward(dirs) {
+		if err := c.removeDir(path.Join(c.dir, dir)); err != nil {
 			return fmt.Errorf("removing an earlier demo's directory: %w", err)
 		}
 	}
@@ -159,14 +159,14 @@ func (c *claimed) end() error {
 // abandon removes what a run that failed has written, so that the next can begin. Where that
 // fails too the running file stays.
 func (c *claimed) abandon() error {
-	for i := len(c.created) - 1; i >= 0; i-- {
-		err := c.Remove(path.Join(c.dir, c.created[i]))
+	for _, v := range slices.Backward(c.created) {
+		err := c.Remove(path.Join(c.dir, v))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("removing the failed demo's files: %w", err)
 		}
 	}
-	for i := len(c.made) - 1; i >= 0; i-- {
-		_ = c.removeDir(c.made[i]) // stays where somebody's file is in it
+	for _, v := range slices.Backward(c.made) {
+		_ = c.removeDir(v) // stays where somebody's file is in it
 	}
 	return c.end()
 }
@@ -321,19 +321,20 @@ func checkOwn(fsys vfs.FS, dir string, files, dirs []string, own map[string]writ
 // Durability: all of it is when complete returns, index files too, which the log itself does not
 // sync: the marker tells their sums.
 func (c *claimed) complete() error {
-	text := markerHead + "\n"
+	var text strings.Builder
+	text.WriteString(markerHead + "\n")
 	for _, name := range c.created {
 		w, err := sumFile(c.FS, path.Join(c.dir, name), true)
 		if err != nil {
 			return err
 		}
-		text += fmt.Sprintf("%d %08x %s\n", w.size, w.sum, name)
+		fmt.Fprintf(&text, "%d %08x %s\n", w.size, w.sum, name)
 	}
 	marker := path.Join(c.dir, MarkerName)
 	if err := c.Remove(marker); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("replacing the marker file: %w", err)
 	}
-	if err := writeFile(c.FS, marker, text, true); err != nil {
+	if err := writeFile(c.FS, marker, text.String(), true); err != nil {
 		return err
 	}
 	return c.end()

@@ -3,6 +3,7 @@ package demo_test
 import (
 	"errors"
 	"io/fs"
+	"maps"
 	"path"
 	"strings"
 	"testing"
@@ -43,9 +44,7 @@ func contents(t *testing.T, fsys vfs.FS, dir string) map[string]string {
 		name := path.Join(dir, e.Name)
 		if e.Dir {
 			all[name+"/"] = ""
-			for k, v := range contents(t, fsys, name) {
-				all[k] = v
-			}
+			maps.Copy(all, contents(t, fsys, name))
 			continue
 		}
 		b, err := vfs.ReadFile(fsys, name)

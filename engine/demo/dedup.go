@@ -13,19 +13,17 @@ import (
 
 func init() {
 	register(definition{
-		Spec: Spec{
-			Name: "dedup", Commands: []string{"dedup-demo", "idem-demo"}, Function: "dedupDemo",
-			GoldenName: "07-idem",
-			Summary:    "show how an idempotent producer avoids duplicates",
-			Flags: []Flag{
-				{Name: "pid", JSON: "pid", Kind: KindInt, Default: "1000", Golden: "1000",
-					Max:  math.MaxInt64 - 1,
-					Help: "producer id; the \"limits\" section also uses the next id"},
-				{Name: "seq", JSON: "seq", Kind: KindRange, Default: "7..9", Golden: "7..9",
-					Max: 9999, Help: "first and last sequence number of the batch whose ack is lost"},
-				{Name: "resend", JSON: "resend", Kind: KindBool, Default: "false", Golden: "true",
-					Help: "also resend the batch whose ack is lost"},
-			},
+		Name: "dedup", Commands: []string{"dedup-demo", "idem-demo"}, Function: "dedupDemo",
+		GoldenName: "07-idem",
+		Summary:    "show how an idempotent producer avoids duplicates",
+		Flags: []Flag{
+			{Name: "pid", JSON: "pid", Kind: KindInt, Default: "1000", Golden: "1000",
+				Max:  math.MaxInt64 - 1,
+				Help: "producer id; the \"limits\" section also uses the next id"},
+			{Name: "seq", JSON: "seq", Kind: KindRange, Default: "7..9", Golden: "7..9",
+				Max: 9999, Help: "first and last sequence number of the batch whose ack is lost"},
+			{Name: "resend", JSON: "resend", Kind: KindBool, Default: "false", Golden: "true",
+				Help: "also resend the batch whose ack is lost"},
 		},
 		position: 2,
 		run:      dedupDemo,

@@ -19,7 +19,7 @@ func parse(t *testing.T, name string, flags string) (demo.Spec, demo.Options) {
 		t.Fatalf("no demo %q", name)
 	}
 	var given []demo.Set
-	for _, f := range strings.Fields(flags) {
+	for f := range strings.FieldsSeq(flags) {
 		k, v, _ := strings.Cut(f, "=")
 		given = append(given, demo.Set{Name: k, Text: v})
 	}

@@ -13,7 +13,7 @@ import (
 // goldenSections cuts a golden file into its sections' lines.
 func goldenSections(name string) [][]string {
 	var out [][]string
-	for _, s := range strings.Split(strings.TrimSuffix(golden.Text(name), "\n"), "\n\n") {
+	for s := range strings.SplitSeq(strings.TrimSuffix(golden.Text(name), "\n"), "\n\n") {
 		out = append(out, strings.Split(s, "\n"))
 	}
 	return out

@@ -14,17 +14,15 @@ import (
 
 func init() {
 	register(definition{
-		Spec: Spec{
-			Name: "produce", Commands: []string{"produce-demo"}, Function: "produceDemo",
-			GoldenName: "03-produce",
-			Summary:    "trace a Produce request, from its bytes to the response",
-			Flags: []Flag{
-				acksFlag("acks for the \"offsets\" section; all is the same as -1"),
-				{Name: "batches", JSON: "batches", Kind: KindInt, Default: "3", Golden: "3",
-					Min: 1, Max: 64, Help: "number of batches to send in the \"offsets\" section"},
-				{Name: "truncate-tail", JSON: "truncateTail", Kind: KindBool, Default: "false",
-					Golden: "true", Help: "also simulate a torn write, then truncate it in recovery"},
-			},
+		Name: "produce", Commands: []string{"produce-demo"}, Function: "produceDemo",
+		GoldenName: "03-produce",
+		Summary:    "trace a Produce request, from its bytes to the response",
+		Flags: []Flag{
+			acksFlag("acks for the \"offsets\" section; all is the same as -1"),
+			{Name: "batches", JSON: "batches", Kind: KindInt, Default: "3", Golden: "3",
+				Min: 1, Max: 64, Help: "number of batches to send in the \"offsets\" section"},
+			{Name: "truncate-tail", JSON: "truncateTail", Kind: KindBool, Default: "false",
+				Golden: "true", Help: "also simulate a torn write, then truncate it in recovery"},
 		},
 		position: 1,
 		run:      produceDemo,

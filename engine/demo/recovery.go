@@ -2,14 +2,12 @@ package demo
 
 func init() {
 	register(definition{
-		Spec: Spec{
-			Name: "recovery", Commands: []string{"recovery-demo"}, Function: "recoveryDemo",
-			GoldenName: "recovery",
-			Summary:    "show recovery: truncate a torn tail, rebuild producer state",
-		},
-		position: 3,
-		run:      recoveryDemo,
-		english:  mergeTranslations(produceEnglish, dedupEnglish),
+		Name: "recovery", Commands: []string{"recovery-demo"}, Function: "recoveryDemo",
+		GoldenName: "recovery",
+		Summary:    "show recovery: truncate a torn tail, rebuild producer state",
+		position:   3,
+		run:        recoveryDemo,
+		english:    mergeTranslations(produceEnglish, dedupEnglish),
 	})
 }
 

@@ -27,7 +27,7 @@ func FuzzConsumerProtocol(f *testing.F) {
 	}
 	workspaces := start(f, Config{}).workspaces
 	f.Fuzz(func(t *testing.T, script []byte) {
-		r := &consumerRun{groupRun: groupRun{fixture: startGroups(t, "group.max.size=3")}}
+		r := &consumerRun{fixture: startGroups(t, "group.max.size=3")}
 		for _, id := range []string{"a", "b", "c", "d"} {
 			r.members = append(r.members, consumerJoin("g", id))
 		}

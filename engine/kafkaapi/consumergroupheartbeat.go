@@ -56,8 +56,7 @@ func (b *Broker) consumerHeartbeat(c call,
 		return none, errEmptyInstanceID
 	}
 	h := &group.ConsumerHeartbeat{
-		Identity: group.Identity{Group: req.Group, MemberID: req.MemberID,
-			InstanceID: nameOrEmpty(req.InstanceID)},
+		Group: req.Group, MemberID: req.MemberID, InstanceID: nameOrEmpty(req.InstanceID),
 		Epoch: req.MemberEpoch, ClientID: nameOrEmpty(c.ClientID), ClientHost: "/" + c.conn.ClientIP,
 		RebalanceTimeoutMs: req.RebalanceTimeoutMillis, RackID: req.RackID,
 		Topics: req.SubscribedTopicNames, Regex: req.SubscribedTopicRegex, Assignor: req.ServerAssignor}

@@ -31,7 +31,7 @@ func FuzzRequest(f *testing.F) {
 	}
 	for _, protocol := range []txn.Version{txn.V1, txn.V2} {
 		p := transactor{f: first, id: "x", protocol: protocol, sequences: [3]int32{1},
-			Producer: txn.Producer{ID: first.describeTransaction("x").ProducerID}}
+			ID: first.describeTransaction("x").ProducerID}
 		f.Add(payload(p.produceRequest(0, "v")), true)
 	}
 	for name := range logtest.Codecs {

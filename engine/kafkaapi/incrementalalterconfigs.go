@@ -69,7 +69,7 @@ func (b *Broker) alterTopic(c call, r kmsg.IncrementalAlterConfigsRequestResourc
 	name, changes := r.ResourceName, make([]meta.ConfigChange, len(r.Configs))
 	for i, config := range r.Configs {
 		changes[i] = meta.ConfigChange{Op: meta.ConfigOp(config.Op),
-			ConfigPair: meta.ConfigPair{Name: config.Name, Value: config.Value}}
+			Name: config.Name, Value: config.Value}
 	}
 	// Kafka checks the form of the changes, the name, the values, and last that the topic exists.
 	switch err := meta.CheckChanges(changes); {

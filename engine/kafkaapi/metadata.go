@@ -65,7 +65,7 @@ func (b *Broker) metadata(c call, req *kmsg.MetadataRequest) ([]byte, error) {
 	})
 	response.Brokers = []kmsg.MetadataResponseBroker{
 		{NodeID: b.core.NodeID(), Host: c.conn.Host, Port: c.conn.Port}}
-	response.ClusterID, response.ControllerID = kmsg.StringPtr(clusterID), b.core.NodeID()
+	response.ClusterID, response.ControllerID = new(clusterID), b.core.NodeID()
 	if req.IncludeClusterAuthorizedOperations {
 		response.AuthorizedOperations = allClusterOperations
 	}

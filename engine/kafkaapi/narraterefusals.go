@@ -87,9 +87,9 @@ func eachError(v reflect.Value, subject string, visit func(string, kerr.Code, st
 		if code := v.FieldByName("ErrorCode"); code.IsValid() && code.Int() != 0 {
 			visit(subject, kerr.Code(code.Int()), textField(v, "ErrorMessage"))
 		}
-		for i := range v.NumField() {
-			if v.Field(i).Kind() == reflect.Slice {
-				eachError(v.Field(i), subject, visit)
+		for _, field := range v.Fields() {
+			if field.Kind() == reflect.Slice {
+				eachError(field, subject, visit)
 			}
 		}
 	}

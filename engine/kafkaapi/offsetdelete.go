@@ -15,7 +15,7 @@ func (b *Broker) offsetDelete(c call, req *kmsg.OffsetDeleteRequest) ([]byte, er
 		injected := c.injected(t.Topic)
 		for _, p := range t.Partitions {
 			offsets = append(offsets,
-				group.Offset{Partition: group.Partition{Topic: t.Topic, Index: p.Partition}, Err: injected})
+				group.Offset{Topic: t.Topic, Index: p.Partition, Err: injected})
 		}
 	}
 	coordinator, err := b.coordinator(c, req.Group)

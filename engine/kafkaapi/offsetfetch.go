@@ -64,7 +64,7 @@ func (b *Broker) fetchOffsets(c call, g kmsg.OffsetFetchRequestGroup, stable boo
 	for _, t := range g.Topics {
 		topic, refusal := kmsg.OffsetFetchResponseGroupTopic{Topic: t.Topic}, c.injected(t.Topic)
 		for _, index := range t.Partitions {
-			o := group.Offset{Partition: group.Partition{Topic: t.Topic, Index: index}, Offset: -1,
+			o := group.Offset{Topic: t.Topic, Index: index, Offset: -1,
 				LeaderEpoch: -1, Err: cmp.Or(err, refusal)}
 			if o.Err == nil {
 				o, offsets = offsets[0], offsets[1:]

@@ -32,8 +32,8 @@ func (b *Broker) sync(c call, req *kmsg.SyncGroupRequest) group.SyncResult {
 	done := make(chan struct{})
 	s := &group.Sync{Generation: req.Generation, ProtocolType: req.ProtocolType,
 		Protocol: req.Protocol, Assignments: map[string][]byte{}, Done: func() { close(done) },
-		Identity: group.Identity{Group: req.Group, MemberID: req.MemberID,
-			InstanceID: nameOrEmpty(req.InstanceID)}}
+		Group: req.Group, MemberID: req.MemberID,
+		InstanceID: nameOrEmpty(req.InstanceID)}
 	for _, a := range req.GroupAssignment {
 		s.Assignments[a.MemberID] = a.MemberAssignment
 	}

@@ -74,7 +74,7 @@ func TestACopiedPartitionKeepsItsOutcomesAndItsOpenTransactionCanBeAborted(t *te
 		logtest.Transactional(2, 8), logtest.Marker(3, 8, true),
 		logtest.Transactional(4, 9), logtest.Transactional(5, 8), logtest.Marker(6, 8, true))})
 	before := len(f.committedValues(0))
-	open := &transactor{f: f, Producer: txn.Producer{ID: 9}}
+	open := &transactor{f: f, ID: 9}
 	wantCodes(t, []int64{open.send(open.abortRequest("t"))}, 0)
 	if after := len(f.committedValues(0)); before != 1 || after != 2 {
 		t.Errorf("read_committed has %d records before the abort, and %d after it", before, after)

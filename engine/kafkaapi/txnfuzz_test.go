@@ -176,7 +176,7 @@ func (r *txnRun) settle(id string, committer txn.Producer) {
 	d, t := r.describeTransaction(id), r.open[id]
 	switch state := txn.State(d.State); {
 	case state == txn.Ongoing && t == nil:
-		r.open[id] = &modelTxn{Producer: txn.Producer{ID: d.ProducerID, Epoch: d.ProducerEpoch}}
+		r.open[id] = &modelTxn{ID: d.ProducerID, Epoch: d.ProducerEpoch}
 	case state == txn.PrepareCommit, state == txn.PrepareAbort,
 		t != nil && (state == txn.CompleteCommit) != (committer == t.Producer):
 		r.t.Fatalf("5: %+v, after a commit of %+v\n%s", d, committer, &r.narration)

@@ -15,13 +15,13 @@ import (
 //
 // Source: KafkaApis.handleTxnOffsetCommitRequest, 4.1.0.
 func (b *Broker) txnOffsetCommit(c call, req *kmsg.TxnOffsetCommitRequest) ([]byte, error) {
-	commit := &group.Commit{Generation: req.Generation, Identity: group.Identity{Group: req.Group,
-		MemberID: req.MemberID, InstanceID: nameOrEmpty(req.InstanceID)}}
+	commit := &group.Commit{Generation: req.Generation, Group: req.Group,
+		MemberID: req.MemberID, InstanceID: nameOrEmpty(req.InstanceID)}
 	for _, t := range req.Topics {
 		injected := c.injected(t.Topic)
 		for _, p := range t.Partitions {
 			commit.Offsets = append(commit.Offsets, group.Offset{Offset: p.Offset, Err: injected,
-				Partition:   group.Partition{Topic: t.Topic, Index: p.Partition},
+				Topic: t.Topic, Index: p.Partition,
 				LeaderEpoch: p.LeaderEpoch, Metadata: nameOrEmpty(p.Metadata)})
 		}
 	}

@@ -16,8 +16,8 @@ import (
 // openWithDefaults opens a partition as the manual's example does. Its segments hold one batch.
 func openWithDefaults(t *testing.T, disk *crashfs.FS) *partition.Partition {
 	t.Helper()
-	cfg := partition.Config{NowMs: func() int64 { return now }}
-	cfg.SegmentBytes = 100
+	cfg := partition.Config{NowMs: func() int64 { return now },
+		SegmentBytes: 100}
 	p, err := partition.Open(vfs.FromHackpad(disk, vfs.Options{Durable: true}), "orders-0", cfg)
 	if err != nil {
 		t.Fatal(err)

@@ -180,9 +180,7 @@ func TestManyProducersGetEachOffsetOnceAndDurable(t *testing.T) {
 	b = served.broker
 
 	stop, readers := make(chan struct{}), sync.WaitGroup{}
-	readers.Add(1)
-	go func() {
-		defer readers.Done()
+	readers.Go(func() {
 		for {
 			select {
 			case <-stop:
@@ -192,13 +190,11 @@ func TestManyProducersGetEachOffsetOnceAndDurable(t *testing.T) {
 				runtime.Gosched()
 			}
 		}
-	}()
+	})
 	taken := make(chan partition.Result, producers*rounds)
 	var all sync.WaitGroup
 	for id := range int64(producers) {
-		all.Add(1)
-		go func() {
-			defer all.Done()
+		all.Go(func() {
 			seq := int32(0)
 			for round := range rounds {
 				n := (int(id)+round)%3 + 1
@@ -211,7 +207,7 @@ func TestManyProducersGetEachOffsetOnceAndDurable(t *testing.T) {
 				durableTo(t, fsys, l, r.Last)
 				taken <- r
 			}
-		}()
+		})
 	}
 	all.Wait()
 	close(stop)

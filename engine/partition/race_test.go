@@ -99,15 +99,13 @@ func TestNobodyIsJudgedWhileAnotherIsWritten(t *testing.T) {
 	b, _ := openMemory(t, func(cfg *partition.Config) { cfg.Trace = c })
 	var all sync.WaitGroup
 	for id := range int64(producers) {
-		all.Add(1)
-		go func() {
-			defer all.Done()
+		all.Go(func() {
 			for seq := range int32(rounds) {
 				if r := b.Produce(numbered(id, 0, seq, 1), 1); r.Err != nil {
 					t.Error(r.Err)
 				}
 			}
-		}()
+		})
 	}
 	all.Wait()
 	if c.between != 0 {

@@ -6,7 +6,6 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/partition"
-	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
 
@@ -16,7 +15,7 @@ func TestASliceHasBytesOfOneSegmentBelowTheHighWatermark(t *testing.T) {
 	size := len(one)
 	memory, _ := vfs.NewMemory()
 	p, err := partition.Open(memory, "t-0", partition.Config{NowMs: func() int64 { return 0 },
-		Config: segment.Config{SegmentBytes: int64(3 * size)}})
+		SegmentBytes: int64(3 * size)})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,7 +29,7 @@ const txnDir = "orders-0"
 var (
 	inScenario = partition.Config{Transactions: true, NoSnapshots: true, NoFencing: true}
 	inServe    = partition.Config{Transactions: true,
-		ProducerIDExpirationMs: 1 << 40, Config: segment.Config{RestartAsKafka: true}}
+		ProducerIDExpirationMs: 1 << 40, RestartAsKafka: true}
 )
 
 func openTxnLog(t testing.TB, cfg partition.Config) *txnLog {

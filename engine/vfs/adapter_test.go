@@ -226,9 +226,9 @@ func TestReadDirIsSortedAndTellsKindAndSize(t *testing.T) {
 // Modification times are the wall clock: no run may show one.
 func TestEntriesTellNoTimes(t *testing.T) {
 	e := reflect.TypeFor[vfs.Entry]()
-	for i := range e.NumField() {
-		if e.Field(i).Type == reflect.TypeFor[time.Time]() {
-			t.Errorf("Entry.%s is a time: runs must be the same every time", e.Field(i).Name)
+	for field := range e.Fields() {
+		if field.Type == reflect.TypeFor[time.Time]() {
+			t.Errorf("Entry.%s is a time: runs must be the same every time", field.Name)
 		}
 	}
 }

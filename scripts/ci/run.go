@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 )
@@ -155,7 +156,7 @@ func (s *session) obstacle(next step, earlier []outcome) error {
 // summarize prints the outcomes, and returns the failures among them.
 func summarize(out io.Writer, outcomes []outcome, took time.Duration) error {
 	var failures []error
-	var untested string
+	var untested strings.Builder
 	count := map[string]int{}
 	fmt.Fprintf(out, "\n== summary ==\n")
 	for _, o := range outcomes {
@@ -165,14 +166,14 @@ func summarize(out io.Writer, outcomes []outcome, took time.Duration) error {
 		case failed:
 			failures = append(failures, fmt.Errorf("%s: %w", o.name, o.err))
 		case skipped:
-			untested += fmt.Sprintf("\n!!! NOT TESTED: %s (%s): %v\n\n", o.name, o.what, o.err)
+			fmt.Fprintf(&untested, "\n!!! NOT TESTED: %s (%s): %v\n\n", o.name, o.what, o.err)
 		case notRun:
 			what += fmt.Sprintf(" (%v)", o.err)
 		}
 		fmt.Fprintf(out, "%-8s %7.1f s  %-12s %s\n", o.state, o.took.Seconds(), o.name, what)
 	}
-	fmt.Fprintf(out, "%.0f s total\n%s%d passed, %d failed, %d skipped", took.Seconds(), untested,
-		count[passed], count[failed], count[skipped])
+	fmt.Fprintf(out, "%.0f s total\n%s%d passed, %d failed, %d skipped", took.Seconds(),
+		untested.String(), count[passed], count[failed], count[skipped])
 	if count[notRun] > 0 {
 		fmt.Fprintf(out, ", %d not run", count[notRun])
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 func configs(settings string) (args []string) {
-	for _, s := range strings.Fields(settings) {
+	for s := range strings.FieldsSeq(settings) {
 		args = append(args, "--config", s)
 	}
 	return args

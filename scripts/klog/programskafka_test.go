@@ -67,7 +67,7 @@ func createOrders(t *testing.T, admin *kgo.Client, partitions int) {
 
 func deleteOrders(t *testing.T, admin *kgo.Client) {
 	request := kmsg.NewPtrDeleteTopicsRequest()
-	request.Topics = []kmsg.DeleteTopicsRequestTopic{{Topic: kmsg.StringPtr("orders")}}
+	request.Topics = []kmsg.DeleteTopicsRequestTopic{{Topic: new("orders")}}
 	response, err := request.RequestWith(t.Context(), admin)
 	if err == nil {
 		err = kerr.ErrorForCode(response.Topics[0].ErrorCode)

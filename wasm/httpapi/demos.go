@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"net/http"
+	"strings"
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/tool/cli"
@@ -54,12 +55,12 @@ func failed(err error) answer {
 }
 
 func demoNames() string {
-	names := ""
+	var names strings.Builder
 	for i, spec := range demo.Specs() {
 		if i > 0 {
-			names += ", "
+			names.WriteString(", ")
 		}
-		names += spec.Name
+		names.WriteString(spec.Name)
 	}
-	return names
+	return names.String()
 }

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"maps"
 	"net/http"
 	"slices"
 	"strconv"
@@ -73,9 +74,7 @@ var routes = []route{
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	a := h.answer(w, r)
 	header := w.Header()
-	for name, values := range a.header {
-		header[name] = values
-	}
+	maps.Copy(header, a.header)
 	header.Set("Content-Length", strconv.Itoa(len(a.body)))
 	header.Set("X-Content-Type-Options", "nosniff")
 	if a.status == http.StatusNotModified {

@@ -10,36 +10,37 @@ import (
 
 // synopsis returns a command's syntax, such as "crash [--keep BYTES]".
 func (s *spec) synopsis() string {
-	text := s.name
+	var text strings.Builder
+	text.WriteString(s.name)
 	if s.records || s.settings != nil && s.args == nil {
-		text += " " + s.needs(0) + "..."
+		text.WriteString(" " + s.needs(0) + "...")
 	}
 	for _, p := range s.args {
 		switch {
 		case p.optional && s.words != "":
-			text += " [" + p.name + "|" + s.words + "]"
+			text.WriteString(" [" + p.name + "|" + s.words + "]")
 		case p.optional:
-			text += " [" + p.name + "]"
+			text.WriteString(" [" + p.name + "]")
 		case p.kind == kindChoice && p.name != brokerArg.name:
-			text += " " + p.hint
+			text.WriteString(" " + p.hint)
 		default:
-			text += " " + p.name
+			text.WriteString(" " + p.name)
 		}
 	}
 	if s.words != "" && !s.args[0].optional {
-		text += "|" + s.words
+		text.WriteString("|" + s.words)
 	}
 	if s.settings != nil && s.args != nil {
-		text += " [SETTING=VALUE...]"
+		text.WriteString(" [SETTING=VALUE...]")
 	}
 	for _, p := range s.options {
 		hint := p.hint
 		if p.placeholder != "" {
 			hint = p.placeholder
 		}
-		text += " [" + strings.TrimSpace(p.name+" "+hint) + "]"
+		text.WriteString(" [" + strings.TrimSpace(p.name+" "+hint) + "]")
 	}
-	return text
+	return text.String()
 }
 
 // Help describes a command, or lists all commands if there is none of that name.

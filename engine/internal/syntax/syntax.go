@@ -8,6 +8,7 @@ package syntax
 import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/text/option"
+	"slices"
 )
 
 // The limits of a script.
@@ -53,9 +54,9 @@ func (c *Command) Derived(name string) *Command {
 
 // Get returns the last value of an argument, an option or a setting.
 func (c *Command) Get(name string) Value {
-	for i := len(c.Values) - 1; i >= 0; i-- {
-		if c.Values[i].name == name {
-			return c.Values[i]
+	for _, v := range slices.Backward(c.Values) {
+		if v.name == name {
+			return v
 		}
 	}
 	return Value{}

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"math"
+	"slices"
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/internal/text/option"
@@ -28,7 +29,7 @@ func syntaxOf(spec demo.Spec) cliargs.Command {
 // It also takes what package flag does: t and f for a switch, --help=TEXT, and any word with one
 // dash as a flag's value.
 func ParseFlags(flags []demo.Flag, args []string) (given []demo.Set, help bool, err error) {
-	c := cliargs.Command{Spec: demo.Spec{Flags: flags}, Siblings: commands()}
+	c := cliargs.Command{Flags: flags, Siblings: commands()}
 	w, err := cliargs.Read(c, args)
 	for i, g := range w.Given {
 		kind, _ := cliargs.KindOf(c, g.Name)
@@ -43,10 +44,8 @@ func ParseFlags(flags []demo.Flag, args []string) (given []demo.Set, help bool, 
 // names too.
 func specOf(word string) (demo.Spec, bool) {
 	for _, spec := range commands() {
-		for _, c := range spec.Commands {
-			if c == word {
-				return spec, true
-			}
+		if slices.Contains(spec.Commands, word) {
+			return spec, true
 		}
 	}
 	return demo.Spec{}, false

@@ -41,11 +41,12 @@ func allHelp(others []Other) string {
 	b.WriteString("usage: klog COMMAND [flags]\n\ncommands:\n")
 	rows := [][2]string{}
 	for _, s := range commands() {
-		what := s.Summary
+		var what strings.Builder
+		what.WriteString(s.Summary)
 		for _, other := range s.Commands[1:] {
-			what += " (alias: " + other + ")"
+			what.WriteString(" (alias: " + other + ")")
 		}
-		rows = append(rows, [2]string{s.Commands[0], what})
+		rows = append(rows, [2]string{s.Commands[0], what.String()})
 	}
 	for _, o := range others {
 		rows = append(rows, [2]string{o.Name, o.Summary})

@@ -13,7 +13,7 @@ import (
 )
 
 var quoteSyntax = cliargs.Command{Formats: "text", MaxPaths: math.MaxInt,
-	Spec: demo.Spec{Name: "play", Commands: []string{"play"}, Flags: []demo.Flag{PlayLang()}}}
+	Name: "play", Commands: []string{"play"}, Flags: []demo.Flag{PlayLang()}}
 
 var (
 	errQuoteCommand = errors.New("a quote's scenario starts with klog play, and --lang if need be")

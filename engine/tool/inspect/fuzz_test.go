@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"hash/crc32"
+	"maps"
 	"path"
 	"strings"
 	"testing"
@@ -317,9 +318,7 @@ func recovers(t *testing.T, fsys vfs.FS, target, log string, dry inspect.Report,
 		t.Fatalf("recovering: %v; the dry one: %v", err, refused)
 	}
 	want := map[string][]byte{}
-	for name, content := range before {
-		want[name] = content
-	}
+	maps.Copy(want, before)
 	if err == nil && dry.Dropped > 0 {
 		tail := before[log][dry.Kept:]
 		if want[log] = before[log][:dry.Kept]; r.Cut != "" || len(bytes.Trim(tail, "\x00")) > 0 {

@@ -55,8 +55,8 @@ func Salvage(t, dst *Target, o SalvageOptions, v Visitor) (SalvageReport, error)
 	}
 	quiet := *t
 	quiet.Quiet, quiet.Entries = true, false
-	s := salvage{walker: walker{t: &quiet, v: v, listing: l, logEnd: math.MaxInt64,
-		txns: t.newTransactions(l.dir)}, SalvageOptions: o, firstLost: math.MaxInt64}
+	s := salvage{t: &quiet, v: v, listing: l, logEnd: math.MaxInt64,
+		txns: t.newTransactions(l.dir), SalvageOptions: o, firstLost: math.MaxInt64}
 	if err := s.sortSources(); err != nil {
 		return SalvageReport{}, err
 	}

@@ -27,7 +27,7 @@ func txnLog(words string, entries ...[4]int64) map[string][]byte {
 	for part := range strings.SplitSeq(words, "|") {
 		base, log := offset, []byte{}
 		files[fileAt(base, ".index")], files[fileAt(base, ".timeindex")] = nil, nil
-		for _, word := range strings.Fields(part) {
+		for word := range strings.FieldsSeq(part) {
 			b := txnBatch(offset, word)
 			if log = append(log, b...); b != nil {
 				files[fileAt(base, ".timeindex")] = lt.Pack(lt.Time+offset, int32(offset-base))

@@ -244,7 +244,7 @@ func TestWriterMayReuseItsBytes(t *testing.T) {
 func TestSeedChoosesTheSameEveryTime(t *testing.T) {
 	tell := func() (s story) {
 		s = begin(t)
-		for _, name := range strings.Split("h g f e d c b a", " ") {
+		for name := range strings.SplitSeq("h g f e d c b a", " ") {
 			s.add(name, "some bytes of "+name)
 		}
 		return s

@@ -201,7 +201,7 @@ func (h *handle) Truncate(size int64) error {
 	case size > maxFileSize:
 		err = errTooLarge
 	case size != h.node.data.size:
-		h.fs.change(h.node, &op{kind: Truncate, path: h.name, extent: extent{pos: size}})
+		h.fs.change(h.node, &op{kind: Truncate, path: h.name, pos: size})
 	}
 	return pathError("truncate", h.name, err)
 }

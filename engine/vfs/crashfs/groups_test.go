@@ -24,7 +24,7 @@ type groupStep func(*broker.Broker, *broker.Coordinator) error
 var groupSteps = []groupStep{
 	commitBoth(group.Identity{Group: "cooks"}, -1, 1),
 	func(b *broker.Broker, c *broker.Coordinator) error {
-		j := &group.Join{Identity: group.Identity{Group: "cooks"}, ProtocolType: "consumer",
+		j := &group.Join{Group: "cooks", ProtocolType: "consumer",
 			Protocols: []group.Protocol{{Name: "range"}}, SessionTimeoutMs: 1000,
 			RebalanceTimeoutMs: 1000, Done: func() {}}
 		c.Join(j)
@@ -56,7 +56,7 @@ var groupSteps = []groupStep{
 func consumerHeartbeat(memberID string, epoch int32) groupStep {
 	return func(_ *broker.Broker, c *broker.Coordinator) error {
 		_, err := c.ConsumerHeartbeat(&group.ConsumerHeartbeat{Epoch: epoch, Topics: []string{topic},
-			Identity: group.Identity{Group: "cooks", MemberID: memberID}, Owned: []group.TopicPartitions{}})
+			Group: "cooks", MemberID: memberID, Owned: []group.TopicPartitions{}})
 		return err
 	}
 }
@@ -64,8 +64,8 @@ func consumerHeartbeat(memberID string, epoch int32) groupStep {
 func commitBoth(id group.Identity, generation int32, offset int64) groupStep {
 	return func(_ *broker.Broker, c *broker.Coordinator) error {
 		req := &group.Commit{Identity: id, Generation: generation, Offsets: []group.Offset{
-			{Partition: group.Partition{Topic: topic}, Offset: offset},
-			{Partition: group.Partition{Topic: topic, Index: 1}, Offset: offset}}}
+			{Topic: topic, Offset: offset},
+			{Topic: topic, Index: 1, Offset: offset}}}
 		c.Commit(req)
 		return errors.Join(req.Offsets[0].Err, req.Offsets[1].Err)
 	}

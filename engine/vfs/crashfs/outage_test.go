@@ -102,12 +102,12 @@ func (s *shop) join() error {
 	if err != nil {
 		return err
 	}
-	j := &group.Join{Identity: group.Identity{Group: "guests"}, ProtocolType: "consumer",
+	j := &group.Join{Group: "guests", ProtocolType: "consumer",
 		Protocols: []group.Protocol{{Name: "range"}}, SessionTimeoutMs: 1000,
 		RebalanceTimeoutMs: 1000, Done: func() {}}
 	c.Join(j)
 	c.Poll()
-	sync := &group.Sync{Identity: group.Identity{Group: "guests", MemberID: j.Result.MemberID},
+	sync := &group.Sync{Group: "guests", MemberID: j.Result.MemberID,
 		Generation: j.Result.Generation, Done: func() {}}
 	c.Sync(sync)
 	return errors.Join(j.Result.Err, sync.Result.Err)

@@ -76,7 +76,7 @@ func (p *till) write(n int64) error {
 	}
 	p.sequence++
 	p.b.Produce(req, func() {})
-	commit := &group.Commit{Identity: group.Identity{Group: "cooks"}, Generation: -1,
+	commit := &group.Commit{Group: "cooks", Generation: -1,
 		Offsets: []group.Offset{{Partition: txnPartitions[0], Offset: n}}}
 	p.c.CommitOffsets(id, p.producer, p.version, commit)
 	return errors.Join(req.Entries[0].Err, req.Entries[1].Err, commit.Offsets[0].Err)

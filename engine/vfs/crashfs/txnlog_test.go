@@ -28,7 +28,7 @@ var txnLogSettings = meta.Settings{Transactions: true}
 // compaction keeps it if it is committed. A marker is its producer and "c" or "a".
 func runTxnLog(n node, steps string) (acknowledged int64, err error) {
 	p := n.Log
-	for _, step := range strings.Fields(steps) {
+	for step := range strings.FieldsSeq(steps) {
 		id := int64(step[0] - '0')
 		switch end := p.LogEnd(); step[1:] {
 		case "+", "-":

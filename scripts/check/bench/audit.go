@@ -13,13 +13,14 @@ const auditedClients = "auto.offset.reset=earliest\nmax.in.flight.requests.per.c
 // auditInput has the clients, and topics of up to three kinds.
 func auditInput(topics int) string {
 	kinds := []struct{ replicas, minISR int }{{3, 2}, {4, 2}, {4, 3}}
-	text := auditedClients
+	var text strings.Builder
+	text.WriteString(auditedClients)
 	for i := range topics {
 		k := kinds[i%len(kinds)]
-		text += fmt.Sprintf("Topic: t%d ReplicationFactor: %d Configs: min.insync.replicas=%d\n",
+		fmt.Fprintf(&text, "Topic: t%d ReplicationFactor: %d Configs: min.insync.replicas=%d\n",
 			i, k.replicas, k.minISR)
 	}
-	return text
+	return text.String()
 }
 
 func (b *bench) audit() ([]row, error) {

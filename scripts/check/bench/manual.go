@@ -49,16 +49,17 @@ var headlines = []struct{ name, label string }{
 
 // manualTable writes the headlines of a run, below a line with its date and machine.
 func manualTable(rows []row, conditions string) string {
-	text := "Measured in one run: " + conditions + ".\n\n"
-	text += "| what | result | goal |\n| --- | --- | --- |\n"
+	var text strings.Builder
+	text.WriteString("Measured in one run: " + conditions + ".\n\n")
+	text.WriteString("| what | result | goal |\n| --- | --- | --- |\n")
 	for _, h := range headlines {
 		result, goal := notMeasured, ""
 		if i := slices.IndexFunc(rows, func(r row) bool { return r.name() == h.name }); i >= 0 {
 			result, goal = rows[i].manualResult(), rows[i].manualGoal()
 		}
-		text += fmt.Sprintf("| %s | %s | %s |\n", h.label, result, goal)
+		fmt.Fprintf(&text, "| %s | %s | %s |\n", h.label, result, goal)
 	}
-	return text
+	return text.String()
 }
 
 // manualResult writes the median, and its ratio to the baseline.

@@ -146,11 +146,12 @@ func outlineOf(text string) outline {
 }
 
 func (o outline) String() string {
-	text := o.between[0]
+	var text strings.Builder
+	text.WriteString(o.between[0])
 	for i, f := range o.funcs {
-		text += f.body + o.between[i+1]
+		text.WriteString(f.body + o.between[i+1])
 	}
-	return text
+	return text.String()
 }
 
 // switchedOn returns a statement that runs f in place of the rest of a function, if mutation n is

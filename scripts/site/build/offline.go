@@ -42,7 +42,7 @@ func isSaved(name string) bool {
 	case serviceWorker, killSwitch, output.ManifestName:
 		return false
 	}
-	for _, part := range strings.Split(name, "/") {
+	for part := range strings.SplitSeq(name, "/") {
 		if strings.HasPrefix(part, "_") || strings.HasPrefix(part, ".") {
 			return false // hosts take such files for their own settings
 		}

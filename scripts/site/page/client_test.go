@@ -42,7 +42,7 @@ func TestClientDataDescribesEachLineOfTheGoldenOutput_CI(t *testing.T) {
 			for _, s := range d.Sections {
 				got = append(got, len(strings.Fields(s.Lines)))
 			}
-			for _, text := range strings.Split(strings.TrimSuffix(d.Text[l.code], "\n"), "\n\n") {
+			for text := range strings.SplitSeq(strings.TrimSuffix(d.Text[l.code], "\n"), "\n\n") {
 				want = append(want, strings.Count(text, "\n")+1)
 			}
 			if !slices.Equal(got, want) {

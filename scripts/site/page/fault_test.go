@@ -75,7 +75,7 @@ func checkFaults(t *testing.T, cases []faultCase) {
 				line = lineOf(t, site, tc.file, tc.needle)
 			}
 			want := fmt.Sprintf("site/%s:%d: ", tc.file, line)
-			for _, said := range strings.Split(err.Error(), "\n") {
+			for said := range strings.SplitSeq(err.Error(), "\n") {
 				if strings.HasPrefix(said, want) && strings.Contains(said, tc.says) {
 					return
 				}

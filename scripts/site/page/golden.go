@@ -90,18 +90,19 @@ func (e *edition) goldenByFile(file mention) *goldenDemo {
 
 // command returns the command line that prints the golden output.
 func (g *goldenDemo) command(lang string) string {
-	command := "klog " + g.Commands[0]
+	var command strings.Builder
+	command.WriteString("klog " + g.Commands[0])
 	for _, f := range goldenFlags(g.Spec) {
 		if f.Kind != demo.KindBool {
-			command += " --" + f.Name + " " + f.Golden
+			command.WriteString(" --" + f.Name + " " + f.Golden)
 		} else if f.Golden == "true" {
-			command += " --" + f.Name
+			command.WriteString(" --" + f.Name)
 		}
 	}
 	if lang == "en" {
-		command += " --lang en"
+		command.WriteString(" --lang en")
 	}
-	return command
+	return command.String()
 }
 
 // goldenOutput renders ":::golden FILE" or ":::golden FILE#SECTION".
@@ -177,12 +178,12 @@ func (d *document) checkGoldenIsComplete() {
 	if g == nil {
 		return
 	}
-	var shown string
+	var shown strings.Builder
 	for _, s := range d.sections {
-		shown += " " + s.Golden + " "
+		shown.WriteString(" " + s.Golden + " ")
 	}
 	for _, s := range g.run.Sections {
-		if !strings.Contains(shown, " "+g.Name+"#"+s.ID+" ") {
+		if !strings.Contains(shown.String(), " "+g.Name+"#"+s.ID+" ") {
 			d.errs.Add(d.golden.Pos, "section %q of %s is not on this page", s.ID, g.GoldenName)
 		}
 	}

@@ -88,7 +88,7 @@ func (in *playedIncident) replay(lang string) (*incidentReplay, error) {
 		return nil, err
 	}
 	replay := &incidentReplay{Groups: seen.Groups(), Topics: seen.Topics(), Logs: seen.Logs(clock)}
-	for _, name := range strings.Fields(in.Charts) {
+	for name := range strings.FieldsSeq(in.Charts) {
 		chart, err := seen.Chart(name)
 		if err != nil {
 			return nil, err

@@ -76,7 +76,7 @@ func TestIDsAreUniqueAndEveryReferenceLeadsToOne_CI(t *testing.T) {
 			seen[string(m[1])] = true
 		}
 		for _, m := range ref.FindAllSubmatch(page, -1) {
-			for _, to := range strings.Fields(string(m[1])) {
+			for to := range strings.FieldsSeq(string(m[1])) {
 				if !seen[to] {
 					t.Errorf("%s: %s refers to no id", name, m[0])
 				}

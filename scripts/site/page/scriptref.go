@@ -62,7 +62,7 @@ func (e *edition) engineRows(kinds string) (rows []scriptRow) {
 	}
 	for code := kerr.UnknownServerError; kinds == "errors" && code <= math.MaxUint8; code++ {
 		if name := code.String(); !strings.HasPrefix(name, "CODE_") {
-			rows = append(rows, scriptRow{Entry: scenario.Entry{Kind: "error", Name: name},
+			rows = append(rows, scriptRow{Kind: "error", Name: name,
 				Code: strconv.Itoa(int(code))})
 		}
 	}

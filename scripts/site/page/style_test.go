@@ -81,7 +81,7 @@ var (
 // is cut or lost alone. "" for one that only draws.
 func badGradient(css string) string {
 	name, stops, _ := strings.Cut(strings.TrimSuffix(css, ")"), "(")
-	for _, stop := range strings.Split(stops, ",") {
+	for stop := range strings.SplitSeq(stops, ",") {
 		stop = strings.TrimSpace(stop)
 		if !hardStop.MatchString(stop) && !isAngle.MatchString(stop) {
 			return "colours blend; give each stop both its ends"

@@ -84,8 +84,8 @@ func TestAnOlderSegmentKeepsItsDamageAsInTheWholePartition(t *testing.T) {
 			dir, _, _ := strings.Cut(name, "/")
 			must(0, fsys.Remove("data/"+name))
 			must(0, writeFile(fsys, "data/"+name, s.Damaged))
-			cfg := partition.Config{NowMs: func() int64 { return 0 }, NoSnapshots: true}
-			cfg.CutIntactBatches = true
+			cfg := partition.Config{NowMs: func() int64 { return 0 }, NoSnapshots: true,
+				CutIntactBatches: true}
 			p := must(partition.Open(fsys, "data/"+dir, cfg))
 			must(p.TruncateTail())
 			must(0, p.Close())

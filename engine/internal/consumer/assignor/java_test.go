@@ -35,7 +35,7 @@ const hexDigits = "0123456789abcdef"
 // parseMember takes the partitions for * from previous.
 func parseMember(word string, previous map[string]string) Member {
 	fields := append(strings.Split(word, ":"), "-1", "")
-	m := Member{Subscription: kafkafmt.Subscription{Topics: fields[1:2]}}
+	m := Member{Topics: fields[1:2]}
 	m.ID, m.InstanceID, _ = strings.Cut(fields[0], "/")
 	generation, _ := strconv.Atoi(fields[2])
 	m.Generation = int32(generation)

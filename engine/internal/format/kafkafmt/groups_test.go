@@ -14,8 +14,8 @@ func TestAGroupRecordIsWhatKmsgWrites(t *testing.T) {
 			ClientID: "client", ClientHost: "/::1", RebalanceTimeoutMs: 300, SessionTimeoutMs: 45,
 			Subscription: []byte{1}, Assignment: []byte{2, 3}}}}
 	theirs := kmsg.GroupMetadataValue{Version: 3, ProtocolType: "consumer", Generation: 7,
-		Protocol: kmsg.StringPtr("range"), Leader: kmsg.StringPtr("a-1"), CurrentStateTimestamp: 99,
-		Members: []kmsg.GroupMetadataValueMember{{MemberID: "a-1", InstanceID: kmsg.StringPtr("a"),
+		Protocol: new("range"), Leader: new("a-1"), CurrentStateTimestamp: 99,
+		Members: []kmsg.GroupMetadataValueMember{{MemberID: "a-1", InstanceID: new("a"),
 			ClientID: "client", ClientHost: "/::1", RebalanceTimeoutMillis: 300,
 			SessionTimeoutMillis: 45, Subscription: []byte{1}, Assignment: []byte{2, 3}}}}
 	key, value := ours.Encode()

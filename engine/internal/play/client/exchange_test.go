@@ -44,7 +44,7 @@ func newFixture(t *testing.T) *fixture {
 	}
 	cluster := sim.New(cfg, nil) // no broker starts, so it needs no sim.Mode
 	started := event.ConsumerStarted{
-		Consumer: event.Consumer{Name: "c"},
+		Name:     "c",
 		Group:    "g",
 		IsMember: true,
 		Topic:    sim.Topic,

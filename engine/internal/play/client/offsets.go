@@ -95,7 +95,7 @@ type Commit struct {
 
 // NewCommit returns a commit of the positions in some partitions, without their leader epochs.
 func (c *Consumer) NewCommit(partitions []*meta.Partition, isAuto bool) Commit {
-	req := group.Commit{Identity: group.Identity{Group: c.Group}, Generation: -1}
+	req := group.Commit{Group: c.Group, Generation: -1}
 	if c.IsMember {
 		req.Identity = c.Member.Identity()
 		req.Generation = c.Member.Generation

@@ -70,7 +70,7 @@ func modeOf(script string, lines []syntax.Line) string {
 // least one of any that it serves.
 func (c *control) fitsCommands(used []string) bool {
 	isUsed := func(command string) bool { return slices.Contains(used, command) }
-	for _, command := range strings.Fields(c.commands) {
+	for command := range strings.FieldsSeq(c.commands) {
 		if !isUsed(command) {
 			return false
 		}

@@ -26,12 +26,12 @@ func TestAnOutlineHasTheControlsThatAScriptUses(t *testing.T) {
 		{"send tea --drpo ack", "send", "drop-ack"},
 	} {
 		got := OutlineOf(c.script).Controls
-		for _, name := range strings.Fields(c.used) {
+		for name := range strings.FieldsSeq(c.used) {
 			if !slices.Contains(got, name) {
 				t.Errorf("%q uses %s, but its outline has only %v", c.script, name, got)
 			}
 		}
-		for _, name := range strings.Fields(c.unused) {
+		for name := range strings.FieldsSeq(c.unused) {
 			if slices.Contains(got, name) {
 				t.Errorf("%q does not use %s, but its outline says so", c.script, name)
 			}

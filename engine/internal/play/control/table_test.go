@@ -14,7 +14,7 @@ func TestRowsHaveUniqueNamesAndKnownFields(t *testing.T) {
 				t.Errorf("two controls are called %s: rename the new one", c.name)
 			}
 			seen[c.name] = true
-			for _, name := range strings.Fields(c.fields + " " + c.actor + " " + c.inputs) {
+			for name := range strings.FieldsSeq(c.fields + " " + c.actor + " " + c.inputs) {
 				if !slices.ContainsFunc(fieldTable, func(f field) bool { return f.name == name }) {
 					t.Errorf("%s has the unknown field %s: add it to fieldTable", c.name, name)
 				}

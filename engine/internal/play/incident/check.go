@@ -29,8 +29,8 @@ func (in Incident) Check() Findings {
 	if problem != nil {
 		return Findings{Problems: []*Problem{problem}}
 	}
-	c := checker{Incident: in, unchanged: unchanged, closest: unchanged}
-	c.Problems = append(unchanged.goalProblems(), in.overlaps()...)
+	c := checker{Incident: in, unchanged: unchanged, closest: unchanged,
+		Problems: append(unchanged.goalProblems(), in.overlaps()...)}
 	if c.Problems != nil {
 		return c.Findings
 	}

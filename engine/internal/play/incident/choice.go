@@ -81,7 +81,7 @@ func (c Choice) Apply(script string) (string, error) {
 // excludedFrom returns the settings that some edit keeps out of a line, with a word !NAME.
 func excludedFrom(line syntax.Line, edits []edit) (names []string) {
 	for _, e := range edits {
-		for _, word := range strings.Fields(e.text) {
+		for word := range strings.FieldsSeq(e.text) {
 			name, isExclusion := strings.CutPrefix(word, "!")
 			if isExclusion && e.appliesTo(line) {
 				names = append(names, name)
@@ -121,7 +121,7 @@ func replace(lines []syntax.Line, edits []edit) string {
 // withSettings adds settings and options to a line, and removes their earlier values. A line may
 // stop parsing until another edit completes it. It then keeps those values, and the last counts.
 func withSettings(line syntax.Line, settings string) syntax.Line {
-	for _, word := range strings.Fields(settings) {
+	for word := range strings.FieldsSeq(settings) {
 		name, _, isSetting := strings.Cut(word, "=")
 		if line.Command != nil && (isSetting || strings.HasPrefix(name, "--")) {
 			line = syntax.Lines(line.Without(name))[0]

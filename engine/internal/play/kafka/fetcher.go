@@ -135,19 +135,17 @@ func (f *fetcher) sendFetch(to *Broker, partitions []*meta.Partition) {
 	var parts []*fetchPart
 	for _, p := range partitions {
 		part := &fetchPart{
-			partition: p,
-			Fetch: event.Fetch{
-				Consumer:      l.Name,
-				Broker:        to.Name,
-				Partition:     p.Name(),
-				Offset:        l.Positions[p],
-				IsPoll:        true,
-				LeaderEpoch:   l.cursors[p].leader.epoch,
-				ReadCommitted: l.ReadCommitted,
-				MinBytes:      fetchMinBytes,
-				MaxBytes:      maxPartitionFetchBytes,
-				MaxWaitMs:     fetchMaxWaitMs,
-			},
+			partition:     p,
+			Consumer:      l.Name,
+			Broker:        to.Name,
+			Partition:     p.Name(),
+			Offset:        l.Positions[p],
+			IsPoll:        true,
+			LeaderEpoch:   l.cursors[p].leader.epoch,
+			ReadCommitted: l.ReadCommitted,
+			MinBytes:      fetchMinBytes,
+			MaxBytes:      maxPartitionFetchBytes,
+			MaxWaitMs:     fetchMaxWaitMs,
 		}
 		if l.errorHandler.isStuckIn(p) && !l.Settings.CommitsBefore {
 			// It needs one batch, since the backlog behind that would be dropped again, uncommitted.

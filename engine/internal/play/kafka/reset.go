@@ -21,16 +21,14 @@ import (
 // leader.
 func (c *Cluster) ResetOffsets(groupName string, partitions []*meta.Partition,
 	offset int64) (kerr.Code, error) {
-	e := event.OffsetsReset{}
-	e.Group = groupName
-	e.Partitions = sim.PartitionNames(partitions)
+	e := event.OffsetsReset{Group: groupName, Partitions: sim.PartitionNames(partitions)}
 	e.State, e.Err = c.checkReset(groupName)
 	if e.Err != kerr.None {
 		c.Emit(nil, e)
 		return e.Err, nil
 	}
 
-	commit := group.Commit{Identity: group.Identity{Group: groupName}, Generation: -1}
+	commit := group.Commit{Group: groupName, Generation: -1}
 	for _, p := range partitions {
 		if p.Leader == meta.NoLeader || !c.LeaderOf(p).Up() {
 			e.Err = kerr.LeaderNotAvailable

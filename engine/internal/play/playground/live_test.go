@@ -231,7 +231,7 @@ func TestARunEndsAtItsLimit(t *testing.T) {
 func TestASettingCannotMakeARunTooLongToReplay(t *testing.T) {
 	testtier.Require(t, testtier.Full)
 	p := &page{t: t, engine: New(nil),
-		reply: reply{Script: strings.Replace(shop, "partitions=3", "partitions=12", 1) + "wait 8m\n"}}
+		Script: strings.Replace(shop, "partitions=3", "partitions=12", 1) + "wait 8m\n"}
 	if got := p.do("replicas=5"); !strings.Contains(got.Refusal, "too long to replay") {
 		t.Errorf("refusal %q", got.Refusal)
 	}
@@ -241,7 +241,7 @@ func TestASettingCannotMakeARunTooLongToReplay(t *testing.T) {
 func secondsAfter(t testing.TB, minutes int) func() {
 	engine, script := New(nil), fmt.Sprintf("%swait %dm\n", shop, minutes)
 	_, session := engine([]byte(script), request{"wholeSteps": "true"})
-	p := &page{t: t, engine: engine, reply: reply{Script: script, Events: session.StoryEvents()}}
+	p := &page{t: t, engine: engine, Script: script, Events: session.StoryEvents()}
 	return func() {
 		for text := range strings.SplitSeq(strings.Repeat("run;", 10)+"load rate=9;load rate=10", ";") {
 			got, _ := p.call(edit(text))

@@ -44,7 +44,7 @@ type page struct {
 }
 
 func open(t testing.TB, script string, lesson request) *page {
-	p := &page{t: t, engine: New(nil), lesson: lesson, reply: reply{Script: script}}
+	p := &page{t: t, engine: New(nil), lesson: lesson, Script: script}
 	p.ask(request{})
 	return p
 }

@@ -76,7 +76,7 @@ func (s *runner) spendOnHeld(name string) {
 // describeConsumer returns the options of a consumer command that mean the same in both modes.
 func (s *runner) describeConsumer(name string, c *command) event.ConsumerStarted {
 	return event.ConsumerStarted{
-		Consumer:      event.Consumer{Name: name},
+		Name:          name,
 		Group:         cmp.Or(c.Get("--group").Text, name),
 		IsMember:      c.Has("--group"),
 		Topic:         s.target().Partition.Topic.Name,

@@ -119,7 +119,7 @@ func TestConsumerProtocolIsToldWithoutClassicTerms_CI(t *testing.T) {
 	for seed := range 8 {
 		h := newFaultWriter(seed).anyConsumerProtocol()
 		h.add("show groups", "show offsets", "describe groups", "logs ann", "logs bob")
-		s := &trial{probe: probe{Session: New(Options{Story: true})}}
+		s := &trial{Session: New(Options{Story: true})}
 		if err := s.play(h); err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}

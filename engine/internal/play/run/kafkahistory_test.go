@@ -20,7 +20,7 @@ type faultWriter struct {
 }
 
 func newFaultWriter(seed int) *faultWriter {
-	return &faultWriter{scriptWriter: scriptWriter{Rand: rand.New(rand.NewPCG(uint64(seed), 0))}}
+	return &faultWriter{Rand: rand.New(rand.NewPCG(uint64(seed), 0))}
 }
 
 // survivable returns a history in which Kafka promises to lose nothing, unless the given settings

@@ -34,7 +34,7 @@ type trial struct {
 type property func(*trial, faultHistory) error
 
 func (p property) try(h faultHistory) (script string, err error) {
-	s := &trial{probe: probe{Session: New(Options{Unwatched: true})}}
+	s := &trial{Session: New(Options{Unwatched: true})}
 	defer func() {
 		if why := recover(); why != nil {
 			err = fmt.Errorf("panic: %v\n%s", why, debug.Stack())
@@ -228,7 +228,7 @@ func TestKafkaModeIsTheSameWhenWatchedWithItsWaitsSplit_CI(t *testing.T) {
 }
 
 func isTheSameWhenWatched(s *trial, h faultHistory) error {
-	watched := &trial{probe: probe{Session: New(Options{Story: true, JSON: true})}}
+	watched := &trial{Session: New(Options{Story: true, JSON: true})}
 	want, got := eventsOf(s.Session), eventsOf(watched.Session)
 	if err := s.play(h); err != nil {
 		return err

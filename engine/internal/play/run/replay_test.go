@@ -66,8 +66,8 @@ func isPlain(v reflect.Value) bool {
 	case reflect.Interface:
 		return isPlain(v.Elem())
 	case reflect.Struct:
-		for i := range v.NumField() {
-			plain = plain && isPlain(v.Field(i))
+		for _, field := range v.Fields() {
+			plain = plain && isPlain(field)
 		}
 	case reflect.Slice:
 		for i := range v.Len() {

@@ -48,7 +48,7 @@ func TestARebalanceIsToldInCausalOrder(t *testing.T) {
 	}
 	start := func(name string) *step.Consumer {
 		c, err := cluster.NewConsumer(event.ConsumerStarted{
-			Consumer: event.Consumer{Name: name}, Group: "g", IsMember: true, Topic: sim.Topic})
+			Name: name, Group: "g", IsMember: true, Topic: sim.Topic})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -43,7 +43,8 @@ func (b *Broker) fingerprint(name string) string {
 	if slices.ContainsFunc(files, func(f vfs.Entry) bool { return f.Name == stem+txnindex.Suffix }) {
 		suffixes = append(suffixes, txnindex.Suffix)
 	}
-	text := fmt.Sprint(log.Name, " ", log.Size)
+	var text strings.Builder
+	text.WriteString(fmt.Sprint(log.Name, " ", log.Size))
 	for _, suffix := range suffixes {
 		file := path.Join(dir, stem+suffix)
 		if e, err := b.cfg.FS.Stat(file); err != nil || !e.Regular {
@@ -53,9 +54,9 @@ func (b *Broker) fingerprint(name string) string {
 		if err != nil {
 			return ""
 		}
-		text += fmt.Sprintf(" %08x", crc32.ChecksumIEEE(index))
+		fmt.Fprintf(&text, " %08x", crc32.ChecksumIEEE(index))
 	}
-	return text
+	return text.String()
 }
 
 const stopLine = "%s %d %q\n"

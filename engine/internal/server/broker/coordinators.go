@@ -87,7 +87,7 @@ func (c *Coordinator) OpenTransactions(cfg ScenarioTxns) (*TxnCoordinator, error
 	}
 	b.cfg.Transactions.Observe = cfg.Observe
 	b.raiseEpochs(t)
-	err = b.startTransactions(t, txn.Config{Settings: txn.Settings{Version: int64(cfg.Version)},
+	err = b.startTransactions(t, txn.Config{Version: int64(cfg.Version),
 		NewProducerID: cfg.NewProducerID, Exists: anyPartition})
 	return b.transactions.Load(), err
 }

@@ -95,7 +95,7 @@ func TestWhichFetchesWait(t *testing.T) {
 		"out of range":            {fetchFrom(5, 1, 1000), false},
 		"no partition":            {&Fetch{MinBytes: 1, MaxBytes: 1}, false},
 		"an unknown partition": {&Fetch{MinBytes: 1, MaxBytes: 1, Entries: []FetchEntry{{Offset: 4},
-			{Partition: request.Partition{Index: 9}}}}, false},
+			{Index: 9}}}, false},
 	} {
 		if waits, _ := f.waits(c.req); waits != c.waits {
 			t.Errorf("%s: waits is %t", story, !c.waits)

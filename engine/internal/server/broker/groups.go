@@ -64,8 +64,8 @@ func (m *groupMachine) abandon() []group.Reply {
 }
 
 func (b *Broker) startGroups(t *meta.Topic, exists func(group.Partition) bool) error {
-	c := &Coordinator{exists: exists, runner: runner{broker: b, log: b.stateLog(t),
-		stuck: "groups cannot rebalance or commit"}}
+	c := &Coordinator{exists: exists, broker: b, log: b.stateLog(t),
+		stuck: "groups cannot rebalance or commit"}
 	c.load = c.loadGroups
 	if err := c.start(); err != nil {
 		return err

@@ -30,7 +30,7 @@ func (f *fixture) groups() *Coordinator {
 }
 
 func (f *fixture) commitOffset(groupID string, offset int64, metadata string) error {
-	req := &group.Commit{Identity: group.Identity{Group: groupID}, Generation: -1,
+	req := &group.Commit{Group: groupID, Generation: -1,
 		Offsets: []group.Offset{{Partition: bills0, Offset: offset, Metadata: metadata}}}
 	f.groups().Commit(req)
 	return req.Offsets[0].Err
@@ -45,7 +45,7 @@ func (f *fixture) wantOffset(groupID string, want int64) {
 }
 
 func (f *fixture) join(done func()) *group.Join {
-	j := &group.Join{Identity: group.Identity{Group: "live"}, ProtocolType: "consumer",
+	j := &group.Join{Group: "live", ProtocolType: "consumer",
 		Protocols: []group.Protocol{{Name: "range"}}, SessionTimeoutMs: 100, RebalanceTimeoutMs: 500,
 		Done: done}
 	f.groups().Join(j)

@@ -191,7 +191,7 @@ func TestPendingOffsetsSurviveARestartAndFollowTheirMarker(t *testing.T) {
 		f := newTill(t)
 		must(t, f.commitOffset("g", 1, ""))
 		try := func(p txn.Producer, v txn.Version) kerr.Code {
-			req := &group.Commit{Identity: group.Identity{Group: "g"}, Generation: -1,
+			req := &group.Commit{Group: "g", Generation: -1,
 				Offsets: []group.Offset{{Partition: bills0, Offset: 5}}}
 			f.txns().CommitOffsets("till", p, v, req)
 			return kerr.CodeOf(req.Offsets[0].Err)

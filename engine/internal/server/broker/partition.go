@@ -10,7 +10,6 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/partition"
-	"kaenlog/engine/segment"
 )
 
 // Partition is a broker's copy of a partition. Read Log freely, but change it through the broker,
@@ -105,9 +104,9 @@ func (p *Partition) Reconfigure(s *meta.Settings) (err error) {
 func (b *Broker) logConfig(m *meta.Partition, s *meta.Settings) partition.Config {
 	c := &b.cfg
 	cfg := partition.Config{
-		Config: segment.Config{SegmentBytes: s.SegmentBytes, SegmentMs: s.SegmentMs,
-			IndexBytes: s.IndexBytes, IndexIntervalBytes: s.IndexIntervalBytes,
-			RollByTimestamp: c.AsKafka, RestartAsKafka: c.AsKafka, Label: c.Demo.Label, Trace: b.sink(m)},
+		SegmentBytes: s.SegmentBytes, SegmentMs: s.SegmentMs,
+		IndexBytes: s.IndexBytes, IndexIntervalBytes: s.IndexIntervalBytes,
+		RollByTimestamp: c.AsKafka, RestartAsKafka: c.AsKafka, Label: c.Demo.Label, Trace: b.sink(m),
 		NowMs: c.NowMs, MaxMessageBytes: s.MaxMessageBytes, RequireKeys: s.Compacts,
 		Decompress: c.Codec.Stored, Compress: c.Codec.Compress,
 		NoSnapshots: !s.Snapshots, NoFencing: !s.Fencing,

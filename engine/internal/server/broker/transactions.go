@@ -69,8 +69,8 @@ func (m *txnMachine) take() (out output) {
 func (m *txnMachine) abandon() []group.Reply { return nil } // no request waits
 
 func (b *Broker) startTransactions(t *meta.Topic, cfg txn.Config) error {
-	c := &TxnCoordinator{runner: runner{broker: b, log: b.stateLog(t),
-		stuck: "transactions cannot begin or end"}}
+	c := &TxnCoordinator{broker: b, log: b.stateLog(t),
+		stuck: "transactions cannot begin or end"}
 	c.retryMs.Store(math.MaxInt64)
 	c.load = func() (machine, error) {
 		m := txn.New(cfg)

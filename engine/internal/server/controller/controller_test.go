@@ -118,7 +118,7 @@ func TestElections(t *testing.T) {
 			`isr A: A/0 A -; fence A: B/1 B -`},
 	} {
 		f := newFixture(t, c.settings)
-		for _, line := range strings.Split(c.steps, ";") {
+		for line := range strings.SplitSeq(c.steps, ";") {
 			step, want, _ := strings.Cut(strings.TrimSpace(line), ": ")
 			if got := f.do(step); got != want {
 				t.Errorf("%s: after %s: got %s, want %s", name, step, got, want)

@@ -51,9 +51,9 @@ type client struct {
 
 func (f *fixture) client(name string) *client {
 	f.ids[name] = name
-	return &client{f: f, ConsumerHeartbeat: ConsumerHeartbeat{Identity: f.identity(name),
+	return &client{f: f, Identity: f.identity(name),
 		ClientID: name, RebalanceTimeoutMs: rebalanceMs, Topics: []string{"orders"},
-		Owned: []TopicPartitions{}}}
+		Owned: []TopicPartitions{}}
 }
 
 // send sends a heartbeat, and does not act on the response.

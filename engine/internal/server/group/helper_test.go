@@ -157,7 +157,7 @@ func (f *fixture) commit(id Identity, generation int32, o Offset) error {
 }
 
 func at(offset int64) Offset {
-	return Offset{Partition: Partition{Topic: "orders"}, Offset: offset}
+	return Offset{Topic: "orders", Offset: offset}
 }
 
 func (f *fixture) committed(groupID string) int64 {

@@ -137,8 +137,8 @@ func (c *Coordinator) newMemberID(g *group, j *Join) string {
 }
 
 func (c *Coordinator) addMember(g *group, id string, j *Join) error {
-	m := &member{Member: Member{ID: id, InstanceID: j.InstanceID, ClientID: j.ClientID,
-		ClientHost: j.ClientHost, Assignment: []byte{}}}
+	m := &member{ID: id, InstanceID: j.InstanceID, ClientID: j.ClientID,
+		ClientHost: j.ClientHost, Assignment: []byte{}}
 	g.dropPending(id) // also if it is refused: it would hold up the next rebalance
 	if err := c.checkMemberBytes(g, m.nameBytes()+protocolBytes(j.Protocols)); err != nil {
 		c.endJoinsIfAllCame(g)

@@ -151,7 +151,7 @@ func TestTheAssignorIsTheCommonOneThatMostRankFirst(t *testing.T) {
 	offer := func(name, names string) *Join {
 		return f.send(name, func(j *Join) {
 			j.Protocols = nil
-			for _, name := range strings.Fields(names) {
+			for name := range strings.FieldsSeq(names) {
 				j.Protocols = append(j.Protocols, Protocol{Name: name})
 			}
 		})

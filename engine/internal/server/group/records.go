@@ -157,8 +157,8 @@ func (c *Coordinator) replayGroup(stored kafkafmt.GroupMetadata) {
 	g.stateMs, g.generation = stored.Timestamp, stored.Generation
 	g.protocolType, g.protocol = stored.ProtocolType, stored.Protocol
 	for _, s := range stored.Members {
-		m := &member{Member: Member{ID: s.ID, InstanceID: s.InstanceID, ClientID: s.ClientID,
-			ClientHost: s.ClientHost, Assignment: own(s.Assignment)},
+		m := &member{ID: s.ID, InstanceID: s.InstanceID, ClientID: s.ClientID,
+			ClientHost: s.ClientHost, Assignment: own(s.Assignment),
 			protocols:        []Protocol{{g.protocol, own(s.Subscription)}},
 			sessionTimeoutMs: s.SessionTimeoutMs, rebalanceTimeoutMs: s.RebalanceTimeoutMs}
 		if m.rebalanceTimeoutMs < 0 { // version 0 has none

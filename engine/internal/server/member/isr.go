@@ -34,12 +34,12 @@ func (m *Member) MayJoinISR(follower replica.ID) bool {
 func (m *Member) ProposeISR(p *meta.Partition, partitionEpoch int32, isr replica.Set) []Action {
 	proposal := m.proposals[p]
 	if proposal == nil {
-		proposal = &Proposal{AlterPartition: controller.AlterPartition{
+		proposal = &Proposal{
 			Partition:      p,
 			PartitionEpoch: partitionEpoch,
 			ISR:            isr,
 			Brokers:        m.image.Brokers,
-		}}
+		}
 		m.proposals[p] = proposal
 	}
 	if proposal.inFlight {

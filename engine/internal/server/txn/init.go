@@ -56,7 +56,7 @@ func (c *Coordinator) findToInit(id string, timeoutMs int32,
 		return nil, ErrLimit.WithMsg(fmt.Sprintf("the number of transactional ids is at its limit of "+
 			"%d; reuse ids, or raise max.transactional.ids", mostIDs))
 	case t == nil:
-		return &transaction{Description: Description{ID: id, Producer: NoProducer, State: Empty},
+		return &transaction{ID: id, Producer: NoProducer, State: Empty,
 			version: V1, nextID: -1}, c.checkBytes(idBytes + len(id))
 	case current == NoProducer, current.ID == t.Producer.ID, t.replaced(current):
 		return t, nil

@@ -141,7 +141,7 @@ func (m *Model) startConsumer(e event.ConsumerStarted) {
 	}
 	c.Run = &Run{
 		ConsumerStarted: e,
-		Membership:      event.Membership{Generation: -1},
+		Generation:      -1,
 		Group:           g,
 		Positions:       map[*Partition]int64{},
 		rewound:         map[*Partition][]Read{},

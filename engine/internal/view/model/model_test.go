@@ -47,7 +47,7 @@ func play(t *testing.T, m *model.Model, block string) string {
 	for line := range strings.SplitSeq(block, "\n") {
 		lines = append(lines, line)
 		if names, ok := strings.CutPrefix(line, "----"); ok {
-			for _, name := range strings.Fields(names) {
+			for name := range strings.FieldsSeq(names) {
 				if tables[name] == nil {
 					t.Fatalf("add %s to the tables", name)
 				}

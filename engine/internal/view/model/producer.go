@@ -52,8 +52,8 @@ func (m *Model) startProducer(e event.ProducerStarted) {
 		m.Producers = append(m.Producers, p)
 	}
 	m.producers[e.Name] = p
-	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID, ProducerState: event.ProducerState{
-		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch},
+	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID,
+		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch,
 		Settings: e.Settings, Before: p.Settings, Buffer: p.Buffer, Loads: p.Loads}
 	p.owner = m.Run(e.Owner)
 	p.SendsDeadLetters = p.owner != nil

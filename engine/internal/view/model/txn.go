@@ -46,8 +46,8 @@ func (m *Model) txnMessage(msg event.Message, body event.TxnMessage) {
 	case body.API == event.WriteMarker && msg.Request == 0:
 		l := m.Log(msg.To.Name, body.Partitions[0])
 		b := &Batch{Partition: l.Partition, Marker: event.Decision(body.Commit),
-			BatchCreated: event.BatchCreated{Size: markerSize, TimesMs: []int64{m.NowMs},
-				Transactional: true, Producer: batch.Producer{ID: body.Producer.ID}}}
+			Size: markerSize, TimesMs: []int64{m.NowMs},
+			Transactional: true, Producer: batch.Producer{ID: body.Producer.ID}}
 		b.Records, m.markers[msg.ID], l.Incoming = []*Record{{Batch: b}}, b, b
 	case body.API == event.WriteMarker:
 		if b := m.markers[msg.Request]; succeeded && msg.Fate == event.Delivered {

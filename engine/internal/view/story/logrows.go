@@ -113,7 +113,7 @@ func (lr *logRows) Written(b *model.Stored) {
 	lr.SegmentResized(b.Log, l.Active())
 	for _, r := range b.Records {
 		c := &recordCopy{
-			Copy:     model.Copy{Stored: b, Record: r},
+			Stored: b, Record: r,
 			id:       lr.tables.newID("c"),
 			record:   lr.records.of(r),
 			standing: model.Cached,

@@ -95,9 +95,9 @@ func (t *timeline) beforeLast() *entry { return t.pending[len(t.pending)-2] }
 
 // lastKept returns the step's last entry that cannot be left out as idle, or nil.
 func (t *timeline) lastKept() *entry {
-	for i := len(t.pending) - 1; i >= 0; i-- {
-		if t.pending[i].idle == nil {
-			return t.pending[i]
+	for _, v := range slices.Backward(t.pending) {
+		if v.idle == nil {
+			return v
 		}
 	}
 	return nil

@@ -93,11 +93,12 @@ func (w *Writer) printToolTable(columns []evidence.Column, rows ...jsonenc.Objec
 }
 
 func (w *Writer) printToolRow(cells []string, widths []int) {
-	line := "  "
+	var line strings.Builder
+	line.WriteString("  ")
 	for i, cell := range cells {
-		line += padRight(cmp.Or(cell, "-"), widths[i]) + " "
+		line.WriteString(padRight(cmp.Or(cell, "-"), widths[i]) + " ")
 	}
-	w.write(strings.TrimRight(line, " "), "\n")
+	w.write(strings.TrimRight(line.String(), " "), "\n")
 }
 
 func padRight(text string, width int) string {

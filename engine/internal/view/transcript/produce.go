@@ -135,7 +135,7 @@ func (w *Writer) printAcks(all []*attempt) {
 // printDecision says what the broker did with a batch, and why.
 func (w *Writer) printDecision(r *attempt) {
 	j, at := r.Judged, r.log
-	d := narration.Decision{Verdict: producer.Verdict{Expected: j.Expected, Got: j.Got},
+	d := narration.Decision{Expected: j.Expected, Got: j.Got,
 		Base: r.Assigned.Base, Last: r.Assigned.Last, Judged: j.Verdict != "", LastSeq: j.LastSeq,
 		NoWindow: len(j.Window) == 0, Retry: r.batch.Appends > 1}
 	for _, kind := range []producer.Kind{producer.Duplicate, producer.OutOfOrder, producer.Fenced} {

@@ -108,11 +108,12 @@ func (w *Writer) showOffsets(disk Disk) error {
 			table.Add(itoa(r.LogOffset), consumerRecordKey(r.Consumer), consumerRecordValue(r.Consumer))
 			continue
 		}
-		value := "generation " + itoa(int64(r.Group.Generation))
+		var value strings.Builder
+		value.WriteString("generation " + itoa(int64(r.Group.Generation)))
 		for _, share := range r.Group.Members {
-			value += " " + share.Member.Name + "=" + strings.Join(share.Partitions, ",")
+			value.WriteString(" " + share.Member.Name + "=" + strings.Join(share.Partitions, ","))
 		}
-		table.Add(itoa(r.LogOffset), r.Group.Name, value)
+		table.Add(itoa(r.LogOffset), r.Group.Name, value.String())
 	}
 	w.printTable(table)
 	return err

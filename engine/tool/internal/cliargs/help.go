@@ -43,30 +43,32 @@ func (c Command) DemoHelp() string {
 
 // Usage returns a command's usage line, with all of its flags.
 func (c Command) Usage() string {
-	line := "usage: klog " + c.Commands[0]
+	var line strings.Builder
+	line.WriteString("usage: klog " + c.Commands[0])
 	if c.Operands != "" {
-		line += " " + c.Operands
+		line.WriteString(" " + c.Operands)
 	}
 	for _, f := range c.Flags {
-		line += " [--" + f.Name + Placeholder(f) + "]"
+		line.WriteString(" [--" + f.Name + Placeholder(f) + "]")
 	}
-	return line + " [--format " + c.Formats + "]"
+	return line.String() + " [--format " + c.Formats + "]"
 }
 
 // GoldenCommand returns the command line that prints a demo's golden output, in memory.
 func GoldenCommand(spec demo.Spec) string {
-	line := "klog " + spec.Commands[0]
+	var line strings.Builder
+	line.WriteString("klog " + spec.Commands[0])
 	for _, f := range spec.Flags {
 		switch {
 		case f.Golden == "" || f.Kind == demo.KindBool && f.Golden != "true":
 			continue
 		case f.Kind == demo.KindBool:
-			line += " --" + f.Name
+			line.WriteString(" --" + f.Name)
 		default:
-			line += " --" + f.Name + " " + f.Golden
+			line.WriteString(" --" + f.Name + " " + f.Golden)
 		}
 	}
-	return line
+	return line.String()
 }
 
 // Placeholder returns what stands for a flag's value in help, after a space.

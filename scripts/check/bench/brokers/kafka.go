@@ -86,7 +86,7 @@ func (k *Kafka) createTopic(ctx context.Context, fsync bool) (*Topic, error) {
 	topic.NumPartitions, topic.ReplicationFactor = 1, 1
 	if fsync {
 		topic.Configs = []kmsg.CreateTopicsRequestTopicConfig{
-			{Name: "flush.messages", Value: kmsg.StringPtr("1")}}
+			{Name: "flush.messages", Value: new("1")}}
 	}
 	request := kmsg.NewPtrCreateTopicsRequest()
 	request.Topics = append(request.Topics, topic)

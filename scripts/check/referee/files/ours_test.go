@@ -8,7 +8,6 @@ import (
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
-	"kaenlog/engine/segment"
 	"kaenlog/engine/tool/inspect"
 	"kaenlog/scripts/check/referee/realkafka"
 )
@@ -27,10 +26,10 @@ func (o *ourLog) open(clean bool) {
 	fsys, name := o.dir.place()
 	o.log = must(partition.Open(fsys, name,
 		partition.Config{
-			Config: segment.Config{SegmentBytes: s.int("segment.bytes"),
-				SegmentMs: s.int("segment.ms"), IndexBytes: s.int("segment.index.bytes"),
-				IndexIntervalBytes: s.int("index.interval.bytes"),
-				RollByTimestamp:    true, RestartAsKafka: asKafka, CleanStop: clean && asKafka},
+			SegmentBytes: s.int("segment.bytes"),
+			SegmentMs:    s.int("segment.ms"), IndexBytes: s.int("segment.index.bytes"),
+			IndexIntervalBytes: s.int("index.interval.bytes"),
+			RollByTimestamp:    true, RestartAsKafka: asKafka, CleanStop: clean && asKafka,
 			NowMs:       func() int64 { return o.nowMs },
 			RequireKeys: s.policy("compact"), Transactions: true,
 			ProducerIDExpirationMs: s.int(expirationMs)}))

@@ -25,7 +25,7 @@ type txnProducer struct {
 }
 
 func randomTransactions(seed uint64, steps int) string {
-	g := &txnGenerator{generator: generator{Rand: rand.New(rand.NewPCG(seed, 1))}}
+	g := &txnGenerator{Rand: rand.New(rand.NewPCG(seed, 1))}
 	g.settings()
 	for i := range g.writers {
 		g.writers[i].version = pick(&g.generator, 1, 2)

@@ -100,7 +100,7 @@ type produceRequest struct {
 func playOnCluster(t *testing.T, kafka *realkafka.Cluster, topic string,
 	steps []step) recording.Facts {
 	r := &replicas{kafka: kafka, topic: topic, isolated: map[int32]bool{},
-		player: player{t: t, syncs: true, up: true, producers: map[string]*producer{}}}
+		t: t, syncs: true, up: true, producers: map[string]*producer{}}
 	settings := map[string]string{}
 	for ; steps[0].name == "config"; steps = steps[1:] {
 		r.configure(steps[0], settings)

@@ -56,7 +56,7 @@ func parseScript() (all []logBatch, bases []int64) {
 	offset, sequence := int64(0), int32(0)
 	for words := range strings.SplitSeq(script, "|") {
 		bases = append(bases, offset)
-		for _, word := range strings.Fields(words) {
+		for word := range strings.FieldsSeq(words) {
 			b := logBatch{word: word, offset: offset, segment: bases[len(bases)-1], sequence: sequence}
 			if offset += recordsPerBatch; b.isMarker() {
 				offset = b.offset + 1

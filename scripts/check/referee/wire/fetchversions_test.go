@@ -38,7 +38,7 @@ func fetchVersions(c *client) {
 			}, from(0, 6), from(2, 0))
 		}
 		ask("fields for others", func(r *fetchRequest) {
-			r.ClusterID, r.Rack = kmsg.StringPtr("another"), "a"
+			r.ClusterID, r.Rack = new("another"), "a"
 			r.ForgottenTopics = []kmsg.FetchRequestForgottenTopic{
 				{Topic: "unknown", TopicID: unknownID, Partitions: []int32{0}}}
 			p := &r.Topics[0].Partitions[0]

@@ -86,10 +86,10 @@ type draft struct {
 
 // stamped returns a batch with a record for each timestamp.
 func stamped(timestampsMs ...int64) *draft {
-	d := &draft{RecordBatch: kmsg.RecordBatch{PartitionLeaderEpoch: -1, Magic: 2,
+	d := &draft{PartitionLeaderEpoch: -1, Magic: 2,
 		LastOffsetDelta: int32(len(timestampsMs) - 1), NumRecords: int32(len(timestampsMs)),
 		FirstTimestamp: timestampsMs[0], MaxTimestamp: slices.Max(timestampsMs),
-		ProducerID: -1, ProducerEpoch: -1, FirstSequence: -1}}
+		ProducerID: -1, ProducerEpoch: -1, FirstSequence: -1}
 	for i, ms := range timestampsMs {
 		d.records = append(d.records, kmsg.Record{TimestampDelta64: ms - timestampsMs[0],
 			OffsetDelta: int32(i), Key: fmt.Append(nil, "k", i), Value: []byte("v")})

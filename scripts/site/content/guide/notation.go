@@ -31,7 +31,7 @@ func (r valueRange) contains(value int) bool { return r.low <= value && value <=
 // parseRanges reads a list such as "1..4 8". It returns nil if that is malformed or does not rise.
 func parseRanges(text string) (ranges []valueRange) {
 	previous := -1
-	for _, word := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
+	for word := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
 		match := rangePattern.FindStringSubmatch(word)
 		if match == nil {
 			return nil

@@ -60,7 +60,7 @@ func hexOf(t *testing.T, p *picture.Picture, from int) []byte {
 		if strings.Contains(s.Class, "letters") {
 			break
 		}
-		for _, cell := range strings.Fields(s.Text) {
+		for cell := range strings.FieldsSeq(s.Text) {
 			var b byte
 			if _, err := fmt.Sscanf(cell, "%02x", &b); err != nil {
 				t.Fatal(err)

@@ -27,7 +27,7 @@ func do(t testing.TB, name, flags string) *demo.Run {
 		t.Fatalf("no demo %q", name)
 	}
 	var given []demo.Set
-	for _, f := range strings.Fields(flags) {
+	for f := range strings.FieldsSeq(flags) {
 		k, v, _ := strings.Cut(f, "=")
 		given = append(given, demo.Set{Name: k, Text: v})
 	}
@@ -109,7 +109,7 @@ type box struct{ x, y, w, h int }
 func boxes(t testing.TB, d string) []box {
 	t.Helper()
 	var all []box
-	for _, part := range strings.Split(strings.TrimSuffix(d, "z"), "z") {
+	for part := range strings.SplitSeq(strings.TrimSuffix(d, "z"), "z") {
 		n := numbers(t, part)
 		if len(n) != 5 || n[4] != -n[2] {
 			t.Fatalf("%q is no box", part)

@@ -26,8 +26,7 @@ func ReadJSON(repo fs.FS, file string, errs *Errors) *Node {
 	if !ok {
 		return nil
 	}
-	var syntax *json.SyntaxError
-	if errors.As(json.Unmarshal(src, new(json.RawMessage)), &syntax) {
+	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(src, new(json.RawMessage))); ok {
 		errs.Add(At(file, src, int(syntax.Offset)), "%v", syntax)
 		return nil
 	}

@@ -98,8 +98,7 @@ func (o Files) Publish(ctx context.Context, out string) error {
 
 // withoutPath is what the system said, without the name of a file that nobody asked for.
 func withoutPath(err error) error {
-	var p *fs.PathError
-	if errors.As(err, &p) {
+	if p, ok := errors.AsType[*fs.PathError](err); ok {
 		return p.Err
 	}
 	return err

@@ -12,7 +12,7 @@ type probe struct {
 }
 
 func newProbe(p search.Problem, cases []Case, v view) *probe {
-	pr := &probe{Verdict: search.Verdict{Problem: p}, cases: cases}
+	pr := &probe{Problem: p, cases: cases}
 	for _, c := range cases {
 		pr.configs = append(pr.configs, Case{v(c.Producer), v(c.Topic), v(c.Consumer)}.Config())
 	}

@@ -38,7 +38,7 @@ func (j *Judge) causes(found *probe, applied []string) []string {
 		changes := func(p *settings.Part) bool { return p.Changes(measure) != nil }
 		return slices.Contains(applied, measure) || !slices.ContainsFunc(found.worst.Parts(), changes)
 	})
-	for i := len(measures) - 1; i >= 0; i-- {
+	for i := range slices.Backward(measures) {
 		if fewer := slices.Delete(slices.Clone(measures), i, i+1); helps(fewer) {
 			measures = fewer
 		}

@@ -135,7 +135,7 @@ func Read(files []File) (Result, error) {
 	if size > MaxBytes {
 		return Result{}, ErrTooLarge
 	}
-	s := scanner{Result: Result{Blocks: []Block{{}}, Lines: Lines{}}}
+	s := scanner{Blocks: []Block{{}}, Lines: Lines{}}
 	for _, f := range files {
 		s.file = f.Name
 		text, err := decode(f)

@@ -107,7 +107,7 @@ func (r *reading) nodePools(entries []scan.Entry) (pools []*service) {
 			firstDocument[cluster] = e.Document
 		}
 		pools = append(pools, &service{document: firstDocument[cluster], isConfigured: true,
-			brokerCount: brokerCount{count: count, at: e.Position}})
+			count: count, at: e.Position})
 	}
 	return pools
 }
@@ -120,14 +120,14 @@ func (r *reading) countBrokers(entries []scan.Entry) (smallest brokerCount) {
 		isOfStrimzi := r.document(e.Document).values["kind"] == "Kafka"
 		if isOfStrimzi && e.Key == "spec.kafka.replicas" && number(e.Value) > 0 {
 			services = append(services, &service{document: e.Document, isConfigured: true,
-				brokerCount: brokerCount{count: number(e.Value), at: e.Position}})
+				count: number(e.Value), at: e.Position})
 		}
 		if e.Service == "" {
 			continue
 		}
 		if e.Service != last.Service || e.File != last.File {
 			services = append(services, &service{document: e.Document,
-				brokerCount: brokerCount{count: 1, at: e.Position, prefix: "KAFKA_"}})
+				count: 1, at: e.Position, prefix: "KAFKA_"})
 		}
 		services[len(services)-1].read(e)
 		last = e

@@ -92,7 +92,7 @@ func (r *reading) applyUnread(entries []scan.Entry) {
 	for _, line := range r.unread {
 		note := r.Language.Format(line.reason, line.setting)
 		r.addWarning(Warning{note, line.setting, line.Position})
-		key := unreadLine{Position: scan.Position{File: line.File}, setting: line.setting}
+		key := unreadLine{File: line.File, setting: line.setting}
 		if unknowns[key] == nil {
 			firsts = append(firsts, key)
 			unknowns[key] = &Value{Source: Unknown, Position: line.Position, note: note}

@@ -115,8 +115,8 @@ func FuzzJudge(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, index uint8, source []byte, isThai bool) {
-		o := Options{maxHistories: 8}
-		o.Thai = isThai
+		o := Options{maxHistories: 8,
+			Thai: isThai}
 		r := Judge(levels[int(index)%len(levels)], source, o)
 		hasStoppedEarly := r.Verdict == Unfinished && r.Histories < o.maxHistories
 		if hasStoppedEarly || r.Headline == "" || !json.Valid(jsonenc.Append(nil, r.JSON())) {

@@ -31,10 +31,8 @@ func mayHaveTwin(v starlark.Value) bool {
 		n, _ := starlark.AsFloat(v)
 		return n == 0 || n == 1
 	case starlark.Tuple:
-		for _, item := range v {
-			if mayHaveTwin(item) {
-				return true
-			}
+		if slices.ContainsFunc(v, mayHaveTwin) {
+			return true
 		}
 	case starlark.Bool, *starlark.List, *starlark.Dict, *starlark.Set, *view, *starlark.Builtin:
 		return true

@@ -24,7 +24,7 @@ type Commit struct {
 func (k *Kafka) member() *step.Consumer {
 	if k.consumer == nil {
 		consumer, err := k.cluster.NewConsumer(event.ConsumerStarted{
-			Consumer: event.Consumer{Name: "program"},
+			Name:     "program",
 			Group:    groupName,
 			IsMember: true,
 			Topic:    OrdersTopic,

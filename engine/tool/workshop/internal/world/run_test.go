@@ -16,19 +16,19 @@ var (
 	orders = []Order{{ID: 17}, {ID: 12}, {ID: 14}, {ID: 21}}
 
 	broker = &Setup{
-		Uses:   []string{"network", "log"},
-		Faults: []FaultKind{Crash, PowerCut, LostRequest, LostAck},
-		Data:   Data{Batches: batches},
+		Uses:    []string{"network", "log"},
+		Faults:  []FaultKind{Crash, PowerCut, LostRequest, LostAck},
+		Batches: batches,
 	}
 	file = &Setup{
-		Uses:   []string{"file", "uint32", "crc32c"},
-		Faults: []FaultKind{Cut, Zeros, Flip},
-		Data:   Data{Batches: batches, IsLastCompacted: true},
+		Uses:    []string{"file", "uint32", "crc32c"},
+		Faults:  []FaultKind{Cut, Zeros, Flip},
+		Batches: batches, IsLastCompacted: true,
 	}
 	app = &Setup{
-		Uses:      []string{"consumer", "kitchen", "cooks", "db", "bank", "producer"},
-		Faults:    []FaultKind{Crash, Freeze, Timeout, Outage, LongOutage, Overtake},
-		Data:      Data{Orders: orders, GapAfter: 2},
+		Uses:   []string{"consumer", "kitchen", "cooks", "db", "bank", "producer"},
+		Faults: []FaultKind{Crash, Freeze, Timeout, Outage, LongOutage, Overtake},
+		Orders: orders, GapAfter: 2,
 		IsGoalMet: func(*Run) bool { return true },
 	}
 )
