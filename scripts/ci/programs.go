@@ -17,7 +17,7 @@ const programTests = "^TestLessonPrograms(Run|SurviveFaults)In"
 
 // The Python linters are pinned, so that a new release cannot fail an unchanged program.
 const (
-	ruff = "ruff==0.17.8"
+	ruff = "ruff==0.17.9"
 	mypy = "mypy==2.5.0"
 )
 

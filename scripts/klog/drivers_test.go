@@ -30,9 +30,9 @@ var goDriver = sync.OnceValues(func() (string, error) {
 	return path, nil
 })
 
-// confluentKafka is pinned, and brings librdkafka 2.16. A system's package may be older than 2.12,
+// confluentKafka is pinned, and brings librdkafka 2.17. A system's package may be older than 2.12,
 // the first release in which the consumer protocol is generally available.
-const confluentKafka = "confluent-kafka==2.16.2"
+const confluentKafka = "confluent-kafka==2.17.0"
 
 // installConfluentKafka returns the directory that has the package, and keeps it for later runs.
 var installConfluentKafka = sync.OnceValues(func() (string, error) {

@@ -1,4 +1,4 @@
-// The Go program at the edge, on the glue of github.com/syumai/workers v0.32.0. That glue makes an
+// The Go program at the edge, on the glue of github.com/syumai/workers v0.33.0. That glue makes an
 // instance a request, and an instance ends when the body of its answer is read to the end or
 // closed. Two of its faults are worked around here; tests/edge/faults.test.js shows each with the
 // request, and says so when one is mended:
