@@ -29,6 +29,7 @@ help: ## list the targets
 	@test -e $@ || echo "compiling scripts/$(@F); the first time, Go also compiles its libraries"
 	@CGO_ENABLED=0 GOGC=400 go build $(QUICK_FLAGS) -o .build/ ./scripts/$(@F)
 
+serve: OUT = .build/serve
 serve: .build/site ## serve the site on 127.0.0.1 while it builds (PORT=8080, or the next free port; OUT)
 	@exec .build/site serve -port $(PORT) -out $(OUT)
 
@@ -76,8 +77,7 @@ test-transactions: .build/ci ## run three clients' transactions, and Kafka Strea
 	@.build/ci transactions
 
 browsers: .build/ci ## run all browser tests (Chromium, Firefox, WebKit) and the site generator examples
-	@.build/ci -exhaustive \
-		-only tools,npm,build,node,browser,firefox,webkit,generators
+	@TEST_EXHAUSTIVE=1 .build/ci -all -only tools,npm,build,node,browser,firefox,webkit,generators
 
 lint: .build/ci ## run the static checks: gofmt, go vet, staticcheck, tsc, ESLint, ruff, mypy, actionlint
 	@.build/ci -only npm,gofmt,vet,staticcheck,js,python,workflows

@@ -21,7 +21,7 @@ var notInDemos = []string{
 	"kaenlog/engine/internal/view/story.(*Story).",
 }
 
-func TestTheDemosModuleLinksNoCoordinatorCleanerOrStory_CI(t *testing.T) {
+func TestTheDemosModuleLinksNoCoordinatorCleanerOrStory(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	cmd := exec.Command("go", "build", "-ldflags=-dumpdep", "-o", os.DevNull, "./wasm/demos")
 	cmd.Dir = ".."

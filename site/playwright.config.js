@@ -1,4 +1,4 @@
-// Browser tests of a built site (DIST, or ../dist). See docs/contributing.md for the tiers.
+// Browser tests of a built site (see tests/support/dist.js). docs/contributing.md has the tiers.
 
 import { existsSync } from "node:fs";
 
@@ -63,7 +63,7 @@ const IN_FIREFOX = [
   /embed-hosts\.spec.*(another origin, under a strict policy|a disk)/,
 ];
 
-/** @type {Record<string, RegExp[]>} the higher tiers have every test */
+/** @type {Record<string, RegExp[]>} the full tier has every test */
 const IN_CHROMIUM = {
   fast: [/@fast/],
   ci: [/@fast/, /@ci/],

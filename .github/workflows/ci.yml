@@ -22,16 +22,14 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - name: fast tier
-            command: make test
           - name: lint
             command: make lint
           - name: Go
-            command: go run ./scripts/ci -rest -only go,compat
+            command: go run ./scripts/ci -only go,compat
           - name: race detector
-            command: go run ./scripts/ci -rest -only tools,race
+            command: go run ./scripts/ci -only tools,race
           - name: Node and Chromium
-            command: go run ./scripts/ci -rest -only tools,npm,build,node,browser
+            command: go run ./scripts/ci -only tools,npm,build,node,browser
     steps:
       - uses: actions/checkout@v7
         with:

@@ -81,7 +81,7 @@ func TestTheShortWayAndTheCarefulOneSeeTheSame(t *testing.T) {
 
 // Every byte of small batches is set to every value, and batches are cut anywhere: whatever
 // the bytes are, the short way may not see what is not there, nor hide what is wrong.
-func TestTheShortWayAndTheCarefulOneSeeTheSameInDamagedBatches_CI(t *testing.T) {
+func TestTheShortWayAndTheCarefulOneSeeTheSameInDamagedBatches(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	some := []NewRecord{
 		{Timestamp: 9, Key: []byte("key"), Value: []byte("value")},

@@ -244,7 +244,7 @@ func TestRunEndedAnywhereLosesNothing(t *testing.T) {
 
 // A run that fails and lives, as on a disk that is full for a moment, leaves the directory free
 // for the next one.
-func TestRunThatFailsLeavesItsDirectoryUsable_CI(t *testing.T) {
+func TestRunThatFailsLeavesItsDirectoryUsable(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, earlier := range []bool{false, true} {
 		for n := 0; ; n++ {

@@ -226,7 +226,7 @@ func underRule(t *testing.T, key kmsg.Key, version int16, rule string) (faultRes
 	return result, writes
 }
 
-func TestEveryAPIHonoursEveryAction_CI(t *testing.T) {
+func TestEveryAPIHonoursEveryAction(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, a := range advertised() {
 		key := kmsg.Key(a.ApiKey)

@@ -18,7 +18,7 @@ import (
 func smallAndIndexed(c *partition.Config) { c.SegmentBytes, c.IndexIntervalBytes = 1000, 100 }
 
 // Timestamps mostly grow, but go back within and between batches.
-func TestOffsetForTimeFindsTheFirstRecordWhateverTheTimeIndexHolds_CI(t *testing.T) {
+func TestOffsetForTimeFindsTheFirstRecordWhateverTheTimeIndexHolds(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for story, spoil := range map[string]func([]byte) []byte{
 		"intact":    func(b []byte) []byte { return b },

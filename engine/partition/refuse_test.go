@@ -230,7 +230,7 @@ func TestEachRowOfTheTableRefusesAndWritesNothing(t *testing.T) {
 }
 
 // Any two faults that fit into one batch, neighbours in the table among them.
-func TestFirstRowOfTheTableAnswers_CI(t *testing.T) {
+func TestFirstRowOfTheTableAnswers(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	all := refusals()
 	neighbours := map[int]bool{}

@@ -227,7 +227,7 @@ func TestATimeSearchHoldsNoLockWhileItDecompresses(t *testing.T) {
 
 // Every batch has a record with its own offset as key, which compaction keeps, and one that it
 // removes. So a reader must get each batch in turn, or OFFSET_OUT_OF_RANGE.
-func TestReadersBesideRetentionAndCompaction_CI(t *testing.T) {
+func TestReadersBesideRetentionAndCompaction(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	everywhere(t, func(t *testing.T, fsys *vfstest.FS, dir string) {
 		b := open(t, fsys, dir, func(c *partition.Config) { c.SegmentBytes, c.Trace = 400, nil })

@@ -19,7 +19,7 @@ func (b *broker) wantEnds(start, end int64) {
 	}
 }
 
-func TestATruncatedLogEqualsOneThatWasNeverLonger_CI(t *testing.T) {
+func TestATruncatedLogEqualsOneThatWasNeverLonger(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, snapshots := range []bool{false, true} {
 		for _, offset := range []int64{0, 1, 5, 7, 10, 12, 13, 99} {

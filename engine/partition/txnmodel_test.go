@@ -12,7 +12,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-var txnSeeds = flag.Int("txn.seeds", 24, "histories of TestRandomTransactions_CI in the full tier")
+var txnSeeds = flag.Int("txn.seeds", 24, "histories of TestRandomTransactions in the full tier")
 
 // modelEntry is a record or a marker. Its position in the model is its offset.
 type modelEntry struct {
@@ -135,7 +135,7 @@ func (m *txnModel) truncate() {
 
 // After each step, read_committed sees the committed records that compaction has not superseded,
 // and no other. A restart changes nothing, and klog verify passes.
-func TestRandomTransactions_CI(t *testing.T) {
+func TestRandomTransactions(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	seeds := *txnSeeds
 	if !testtier.Includes(testtier.Full) {

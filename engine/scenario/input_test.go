@@ -116,7 +116,7 @@ func TestOtherEncodingsAreNamedAsTheCause(t *testing.T) {
 	}
 }
 
-func TestLimitsAreRefusedByName_CI(t *testing.T) {
+func TestLimitsAreRefusedByName(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	big := "send " + strings.Repeat("x", 1_000_000) + "\n"
 	comment := strings.Repeat("#", scenario.MaxScriptBytes)

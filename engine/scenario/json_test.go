@@ -130,7 +130,7 @@ func TestShowLogListsWhatDamageHasLeft(t *testing.T) {
 	}
 }
 
-func TestJSONGrowsLinearly_CI(t *testing.T) {
+func TestJSONGrowsLinearly(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	size := func(rounds int) int {
 		const round = "send a; resend; send b; crash; tear 1; restart; resend; "

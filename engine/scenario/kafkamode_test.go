@@ -188,7 +188,7 @@ func TestHelpAndCompletionFollowTheMode(t *testing.T) {
 	}
 }
 
-func TestKafkaModesLimitsRefuseBeforeRunning_CI(t *testing.T) {
+func TestKafkaModesLimitsRefuseBeforeRunning(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	refuses(t, kafka+"load 100000/s; wait 1d", scenario.CodeLimit, "load 0")
 	refuses(t, kafka+"wait 36500d", scenario.CodeLimit, "days")
@@ -210,7 +210,7 @@ func TestKafkaModesLimitsRefuseBeforeRunning_CI(t *testing.T) {
 	}
 }
 
-func TestEndlessRetriesReachTheLimitOnEvents_CI(t *testing.T) {
+func TestEndlessRetriesReachTheLimitOnEvents(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	errs := play(kafka+"producer p delivery.timeout.ms=9d; "+
 		"fault Produce,drop-response; send a; wait 9d", scenario.Options{MaxBytes: 1 << 20}).Errors()

@@ -189,7 +189,7 @@ func TestButtonsActOnKeysPartitionsAndMembers(t *testing.T) {
 	}
 }
 
-func TestEveryReadyButtonOfAMemberRuns_CI(t *testing.T) {
+func TestEveryReadyButtonOfAMemberRuns(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	random := rand.New(rand.NewSource(7))
 	names := strings.Fields(`send add-partition add-member add-member rebalance poll process commit
@@ -236,7 +236,7 @@ func TestABadFieldOrAnOversizeScriptIsRefused(t *testing.T) {
 	}
 }
 
-func TestEveryReadyButtonRunsAndGivesWhatPlayDoes_CI(t *testing.T) {
+func TestEveryReadyButtonRunsAndGivesWhatPlayDoes(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	random := rand.New(rand.NewSource(7))
 	for _, config := range []string{"replicas=3 fsync=off", "replicas=2 truncation=high-watermark",

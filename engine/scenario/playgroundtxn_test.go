@@ -82,7 +82,7 @@ func TestAButtonThatCannotWorkGivesTheErrorOfItsLine(t *testing.T) {
 	}
 }
 
-func TestEveryReadyButtonOfATransactionRuns_CI(t *testing.T) {
+func TestEveryReadyButtonOfATransactionRuns(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	random := rand.New(rand.NewSource(7))
 	names := strings.Fields(`send send drop-ack drop-request retry delay-send crash-after txn-producer

@@ -16,7 +16,7 @@ import (
 // Over the golden demo's own log, everything that can happen to it in one place: what the
 // models say must become of each file is what opening, reading, TruncateTail, appending, and
 // inspect's walk and recovery make of it. The table of counts is logged; -v shows it.
-func TestEveryDamageIsRecoveredAsTheContractSays_CI(t *testing.T) {
+func TestEveryDamageIsRecoveredAsTheContractSays(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	good, torn := demoLogs(t)
 	tb := &table{}

@@ -13,7 +13,7 @@ import (
 // A log damaged in its middle: the demo's log as an older segment, each of its bits flipped in
 // turn. What klog verify names first is what stops a reader that comes from the log's start:
 // the same kind, file, position, field and value. Bits of the leader epoch are nobody's.
-func TestVerifyAndAReaderNameTheSameDamage_CI(t *testing.T) {
+func TestVerifyAndAReaderNameTheSameDamage(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	good, _ := demoLogs(t)
 	fsys := memory(t)

@@ -52,7 +52,7 @@ func (f *life) live(t *testing.T, fsys *vfstest.FS, next int64) (err error) {
 // Every call to the file system fails once, and then every call from there on, in logs of
 // three kinds. Whatever failed: memory is not ahead of the file, the log takes no more, and
 // after reopening and recovering all that was synced is there, in order and nothing else.
-func TestEachCallFailsOnceAndNothingSyncedIsLost_CI(t *testing.T) {
+func TestEachCallFailsOnceAndNothingSyncedIsLost(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	kinds := []struct {
 		name string

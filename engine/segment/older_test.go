@@ -129,7 +129,7 @@ func TestOpenFilesDoNotGrowWithTheLog(t *testing.T) {
 }
 
 // A reader that is at work when its segment is left reads on, and so does one that comes then.
-func TestReadersOfASegmentThatIsLeftReadOn_CI(t *testing.T) {
+func TestReadersOfASegmentThatIsLeftReadOn(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	onEach(t, func(t *testing.T, fsys vfs.FS) {
 		l := open(t, fsys, segment.Config{SegmentBytes: 250})

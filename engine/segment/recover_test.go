@@ -72,7 +72,7 @@ func recoverAndUse(t *testing.T, fsys vfs.FS, base int64, content []byte) segmen
 }
 
 // Kafka 4.1.0 gives the same answer for every one of these lengths.
-func TestCutAtAnyByteKeepsTheWholeBatchesBeforeIt_CI(t *testing.T) {
+func TestCutAtAnyByteKeepsTheWholeBatchesBeforeIt(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	onEach(t, func(t *testing.T, fsys vfs.FS) {
 		three := join(kafka(t, 0), kafka(t, 2), kafka(t, 4))

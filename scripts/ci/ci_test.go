@@ -18,14 +18,6 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func names(steps []step) []string {
-	var all []string
-	for _, s := range steps {
-		all = append(all, s.name)
-	}
-	return all
-}
-
 func TestChoosingStepsKeepsTheirOrder(t *testing.T) {
 	all := []step{{name: "a"}, {name: "b"}, {name: "c"}}
 	got, err := choose(all, "c,a")
@@ -240,9 +232,9 @@ func TestBrowserStepsSayWhatMustRunFirst(t *testing.T) {
 	s := &session{ctx: t.Context(), root: root, out: &bytes.Buffer{}}
 	for _, run := range []func() error{s.browserTests, s.siteBench} {
 		err := run()
-		if err == nil || !strings.Contains(err.Error(), "make build") ||
+		if err == nil || !strings.Contains(err.Error(), "add build to") ||
 			!strings.Contains(err.Error(), "npm") {
-			t.Errorf("%v, want an error that names `make build` and npm", err)
+			t.Errorf("%v, want an error that names the checks build and npm", err)
 		}
 	}
 	if err := s.jsCheck(); err == nil || !strings.Contains(err.Error(), "npm") {

@@ -12,26 +12,17 @@ import (
 	"kaenlog/scripts/site/pack/toolchain"
 )
 
-// ciTests matches the names of the Go tests that the fast tier leaves to the CI tier.
-const ciTests = "_CI$"
-
 // goTest runs go test with the flags of the session's tier, and collects the tests' results. Later
 // flags in args override those of the tier.
 func (s *session) goTest(env []string, args ...string) error {
 	// Beside the browsers, a package may get a quarter of a core, so the timeout is generous.
 	flags := []string{"-vet=off", "-timeout=30m"}
-	if s.isRest {
-		flags = append(flags, "-run="+ciTests)
-	}
-	if s.isFast() {
-		quick, err := s.quickEnv()
-		if err != nil {
-			return err
-		}
-		env = append(quick, env...)
+	tierEnv, err := s.tierEnv()
+	if err != nil {
+		return err
 	}
 	// A test that measures memory counts allocations, or collects the garbage itself.
-	env = append([]string{toolchain.LessGC}, env...)
+	env = slices.Concat([]string{toolchain.LessGC}, tierEnv, env)
 	args = slices.Concat(flags, args)
 	fmt.Fprintf(s.out, "$ go test %s\n", strings.Join(args, " "))
 	cmd := s.cmd(command{env: env, args: append([]string{"go", "test", "-json"}, args...)})

@@ -28,28 +28,21 @@ func moduleWithTests(t *testing.T, source string) (*session, *bytes.Buffer) {
 	return &session{ctx: t.Context(), root: root, out: out, results: &testResults{}}, out
 }
 
-func TestGoTestsGetTheTierAndTheRestRepeatsNone_CI(t *testing.T) {
+func TestGoTestsGetTheTier(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	s, out := moduleWithTests(t, `import "os"
 		func TestFast(t *testing.T) { t.Log("a log line") }
-		func TestSweep_CI(t *testing.T) { if os.Getenv("TEST_TIER") != "ci" { t.Skip() } }`)
+		func TestSweep(t *testing.T) { if os.Getenv("TEST_TIER") != "ci" { t.Skip() } }`)
 	s.tier = testtier.CI
-	for isRest, want := range map[bool][]string{
-		false: {"sample TestFast", "sample TestSweep_CI"},
-		true:  {"sample TestSweep_CI"},
-	} {
-		s.isRest = isRest
-		s.results = &testResults{}
-		if err := s.goTest(nil, "."); err != nil {
-			t.Fatalf("%v:\n%s", err, out)
-		}
-		var ran []string
-		for _, one := range s.results.all {
-			ran = append(ran, one.Name)
-		}
-		if !slices.Equal(ran, want) {
-			t.Errorf("with isRest %t: ran %q, want %q", isRest, ran, want)
-		}
+	if err := s.goTest(nil, "."); err != nil {
+		t.Fatalf("%v:\n%s", err, out)
+	}
+	var ran []string
+	for _, one := range s.results.all {
+		ran = append(ran, one.Name)
+	}
+	if want := []string{"sample TestFast", "sample TestSweep"}; !slices.Equal(ran, want) {
+		t.Errorf("ran %q, want %q", ran, want)
 	}
 	if text := out.String(); !strings.Contains(text, "ok  \tkaenlog/sample") ||
 		strings.Contains(text, "a log line") {
@@ -57,7 +50,7 @@ func TestGoTestsGetTheTierAndTheRestRepeatsNone_CI(t *testing.T) {
 	}
 }
 
-func TestTheCauseOfAFailedGoTestIsPrinted_CI(t *testing.T) {
+func TestTheCauseOfAFailedGoTestIsPrinted(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for source, want := range map[string]string{
 		`func TestA(t *testing.T) { t.Error("wrong offset") }`: "wrong offset",

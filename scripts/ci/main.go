@@ -1,22 +1,20 @@
-// Command ci installs what the checks need and runs them: `make test`, with -rest what
-// .ci/run adds to that and `make lint`, and with -all `make test-all`. Without such a flag,
-// TEST_TIER selects the tier.
+// Command ci installs what the checks need and runs them: `make test`, or with -all
+// `make test-all`. Without that flag, TEST_TIER selects the tier.
 //
-//	go run ./scripts/ci [-rest | -all] [-exhaustive] [-serial] [-only NAME,NAME…] [-list]
+//	go run ./scripts/ci [-all] [-serial] [-only NAME,NAME…] [-list]
 //	go run ./scripts/ci quick
 //	go run ./scripts/ci kafka
 //	go run ./scripts/ci cluster
 //	go run ./scripts/ci groups
 //	go run ./scripts/ci transactions
 //	go run ./scripts/ci bench
-//	go run ./scripts/ci fuzz [-time 10s] [-only TARGET,TARGET…] [-workers N] [-list]
+//	go run ./scripts/ci fuzz [-time 10s] [-only TARGET,TARGET…]
 //
 // It stops at the first check that fails, except with -all, and ends with a summary. steps.go lists
 // the checks in their order, run.go says which run side by side, and tools.go what is installed.
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -97,9 +95,7 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 	}
 	flags := flag.NewFlagSet("ci", flag.ContinueOnError)
 	only := flags.String("only", "", "comma-separated checks to run")
-	rest := flags.Bool("rest", false, "run what CI adds to make test and make lint")
 	full := flags.Bool("all", false, "run every check and test, and continue after a failure")
-	exhaustive := flags.Bool("exhaustive", false, "like -all, with the variants that it leaves out")
 	serial := flags.Bool("serial", false, "run one check at a time, and show its output as it comes")
 	list := flags.Bool("list", false, "list the checks without running them")
 	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
@@ -113,7 +109,7 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 		}
 		return nil
 	}
-	selected := selection{only: *only, rest: *rest, full: *full, exhaustive: *exhaustive}
+	selected := selection{only: *only, full: *full}
 	tier, checks, err := selected.resolve()
 	if err != nil {
 		return err
@@ -130,42 +126,38 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 		return err
 	}
 	strict, _ := strconv.ParseBool(os.Getenv("CI"))
-	return runSteps(&session{ctx: ctx, root: root, out: stdout, tier: tier,
-		isRest: *rest && tier == testtier.CI, strict: strict, parallel: isTier && !*serial}, chosen)
+	return runSteps(&session{ctx: ctx, root: root, out: stdout, tier: tier, strict: strict,
+		parallel: isTier && !*serial}, chosen)
 }
 
 // selection is what the flags ask for.
 type selection struct {
-	only                   string
-	rest, full, exhaustive bool
+	only string
+	full bool
 }
 
-// resolve returns the tier, and the checks in the form that choose takes. A flag that names a tier
+// resolve returns the tier, and the checks in the form that choose takes. The flag -all
 // overrides TEST_TIER.
 func (s selection) resolve() (tier testtier.Tier, checks string, err error) {
 	switch {
-	case s.exhaustive:
-		return testtier.Exhaustive, s.only, nil
 	case s.full:
 		return testtier.Full, s.only, nil
-	case s.rest:
-		return testtier.CI, cmp.Or(s.only, ciTierChecks), nil
 	case s.only != "":
 		tier, err = testtier.FromEnv(testtier.CI)
 		return tier, s.only, err
 	}
 	tier, err = testtier.FromEnv(testtier.Fast)
-	// The higher tiers have every check.
+	// The full tier has every check.
 	byTier := map[testtier.Tier]string{testtier.Fast: fastChecks, testtier.CI: ciTierChecks}
 	return tier, byTier[tier], err
 }
 
 // choose picks the steps that are named, in the order of all; every one when none is named.
-func choose(all []step, names string) ([]step, error) {
-	if names == "" {
+func choose(all []step, only string) ([]step, error) {
+	if only == "" {
 		return all, nil
 	}
-	wanted := strings.Split(names, ",")
+	wanted := strings.Split(only, ",")
 	var chosen []step
 	for _, s := range all {
 		if slices.Contains(wanted, s.name) {
@@ -174,7 +166,16 @@ func choose(all []step, names string) ([]step, error) {
 		}
 	}
 	if len(wanted) > 0 {
-		return nil, fmt.Errorf("unknown check %s: see -list", strings.Join(wanted, ", "))
+		return nil, fmt.Errorf("unknown check %s: use one of %s", strings.Join(wanted, ", "),
+			strings.Join(names(all), ", "))
 	}
 	return chosen, nil
+}
+
+func names(steps []step) []string {
+	var all []string
+	for _, s := range steps {
+		all = append(all, s.name)
+	}
+	return all
 }

@@ -14,24 +14,14 @@ func (s *session) jsCheck() error {
 	return errors.Join(s.npmRun("check:types", nil), s.npmRun("check:lint", nil))
 }
 
-func (s *session) nodeTests() error {
-	if s.isRest {
-		return s.onSite("test:node:rest")
-	}
-	return s.onSite("test:node")
-}
+func (s *session) nodeTests() error { return s.onSite("test:node") }
 
-func (s *session) browserTests() error {
-	if s.isRest {
-		return s.onSite("test:browser:rest", chromium)
-	}
-	return s.onSite("test:browser", chromium)
-}
+func (s *session) browserTests() error { return s.onSite("test:browser", chromium) }
 
 // inFullTier returns a session for tests that were asked for by name, whatever their tier.
 func (s *session) inFullTier() *session {
 	raised := *s
-	raised.tier = max(s.tier, testtier.Full)
+	raised.tier = testtier.Full
 	return &raised
 }
 
@@ -170,8 +160,8 @@ func (s *session) needSite() error {
 	if os.Getenv("DIST") != "" {
 		return nil
 	}
-	if _, err := os.Stat(filepath.Join(s.root, "dist", "manifest.json")); err != nil {
-		return errors.New("no built site in dist/: run `make build` first, or add build to -only")
+	if _, err := os.Stat(filepath.Join(s.testSite(), "manifest.json")); err != nil {
+		return errors.New("no site in .build/test-site: add build to -only")
 	}
 	return nil
 }

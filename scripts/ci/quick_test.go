@@ -78,7 +78,7 @@ func TestQuickChoosesTheTestsNearAnEdit(t *testing.T) {
 	}
 }
 
-func TestAnEditOfTheStoryRunsTheTestsInPlayRun_CI(t *testing.T) {
+func TestAnEditOfTheStoryRunsTheTestsInPlayRun(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	s := &session{ctx: t.Context(), root: "../.."}
 	packages, err := s.listPackages()

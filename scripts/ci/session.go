@@ -25,7 +25,6 @@ type session struct {
 
 	steps    []step // the checks of this run
 	tier     testtier.Tier
-	isRest   bool // leave out the tests of the fast tier, which `make test` has run
 	parallel bool // the checks run in two lanes
 	strict   bool // a missing tool fails its check
 
@@ -33,9 +32,11 @@ type session struct {
 	results *testResults // of all checks
 }
 
-func (s *session) isFast() bool       { return s.tier == testtier.Fast }
-func (s *session) isFull() bool       { return s.tier >= testtier.Full }
-func (s *session) isExhaustive() bool { return s.tier == testtier.Exhaustive }
+func (s *session) isFast() bool { return s.tier == testtier.Fast }
+func (s *session) isFull() bool { return s.tier == testtier.Full }
+
+// isExhaustive reads the full tier's switch for more variants, as site/tests/support/tier.js does.
+func (s *session) isExhaustive() bool { return s.isFull() && os.Getenv("TEST_EXHAUSTIVE") == "1" }
 
 // command is a program to run in a folder of the repository.
 type command struct {

@@ -38,7 +38,7 @@ var ciChecks = []step{
 	{"staticcheck", "staticcheck, native and wasm", (*session).staticcheck},
 	{"go", "Go tests", (*session).goTests},
 	{"compat", "the data that each release stored", (*session).compatTests},
-	{"race", "concurrent packages under the race detector", (*session).raceTests},
+	{"race", "tests with goroutines, under the race detector", (*session).raceTests},
 	{"node", "golden output, JavaScript API and logic in Node", (*session).nodeTests},
 	{"browser", "pages, element and offline use in Chromium", (*session).browserTests},
 }
@@ -79,20 +79,6 @@ var benchmarks = []step{
 
 // goCode is all Go code of the main module.
 var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
-
-// concurrent lists the packages that start goroutines or promise to be safe in several.
-var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/vfs/crashfs",
-	"./engine/segment", "./engine/partition", "./engine/internal/server/broker",
-	"./engine/internal/server/delay",
-	"./engine/demo", "./wasm/api", "./wasm/httpapi", "./scripts/klog",
-	"./scripts/internal/kafkaserver"}
-
-// sequentialSweeps are long tests in those packages that exercise no concurrency.
-const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|" +
-	"^TestAPageSaysOfAFile|^TestMemoryDoesNotGrow|^TestOffsetForTimeFindsTheFirst|" +
-	"^TestADemoEndsAtItsLimit|^TestRequestThatNamesManyPartitions|^TestTheBrokerResumesByItself|" +
-	"^TestCutAtAnyByte|^TestVerifyAndAReader|^TestFirstRowOfTheTable|^TestATruncatedLogEquals|" +
-	"^TestRandomTransactions|^TestStateIsTrueOfEveryCrash|^TestTheEdgePlaysEveryScript"
 
 // onGoCode makes a command of args that is given all the Go code.
 func onGoCode(args ...string) command { return program(append(args, goCode...)...) }
@@ -178,7 +164,7 @@ func (s *session) goTests() error {
 	}
 	var paths []string
 	for _, p := range packages {
-		if p.ImportPath == compat || !p.hasTests() || s.isRest && !p.usesTiers() {
+		if p.ImportPath == compat || !p.hasTests() {
 			continue
 		}
 		paths = append(paths, p.ImportPath)
@@ -186,31 +172,18 @@ func (s *session) goTests() error {
 	return s.goTest(s.builtSiteEnv(), paths...)
 }
 
-// usesTiers reports whether the package can have tests outside the fast tier.
-func (p goPackage) usesTiers() bool {
-	imports := slices.Concat(p.TestImports, p.XTestImports)
-	return slices.Contains(imports, modulePrefix+"scripts/check/testtier")
-}
-
 // compat compiles what it tests in subprocesses, so Go's test cache cannot tell when to rerun it.
 const compat = "kaenlog/scripts/check/compat"
 
 func (s *session) compatTests() error { return s.goTest(nil, "-count=1", compat) }
 
-// raceTests includes the fast tier's tests, because `make test` has no race detector.
-func (s *session) raceTests() error {
-	if err := s.require(compiler); err != nil {
-		return err
-	}
-	flags := []string{"-race", "-run=.", "-skip=" + sequentialSweeps + "|" + programTests}
-	env := []string{"CGO_ENABLED=1", testtier.CI.Env()}
-	return s.goTest(env, append(flags, concurrent...)...)
-}
-
 // differInWasm lists the packages that meet the host, or whose libraries use assembly elsewhere.
 // The rest is portable Go, and the node check compares its output with the golden files.
 var differInWasm = []string{"./engine/vfs", "./engine/batch", "./engine/batch/codec",
 	"./engine/demo"}
+
+// slowInWasm matches the long sweeps in those packages.
+const slowInWasm = "^TestRunThatFails|^TestADemoEndsAtItsLimit"
 
 // jsTests runs Go tests as WebAssembly under Node. wasm/edge is not among them: it starts only
 // inside the host that it is made for.
@@ -221,7 +194,7 @@ func (s *session) jsTests() error {
 	}
 	runner := filepath.Join(goroot, "lib", "wasm", "go_js_wasm_exec")
 	tier := testtier.CI
-	tests := append([]string{"-skip=" + sequentialSweeps}, differInWasm...)
+	tests := append([]string{"-skip=" + slowInWasm}, differInWasm...)
 	if s.isExhaustive() {
 		tier = s.tier
 		tests = []string{"-timeout=30m", "./engine/..."} // property tests are slow in wasm

@@ -21,9 +21,8 @@ func TestFlagsAndTheEnvironmentSelectTheTier(t *testing.T) {
 		{"full", selection{}, testtier.Full, ""},
 		{"", selection{only: "go"}, testtier.CI, "go"},
 		{"fast", selection{only: "go"}, testtier.Fast, "go"},
-		{"full", selection{rest: true}, testtier.CI, ciTierChecks},
 		{"fast", selection{full: true}, testtier.Full, ""},
-		{"", selection{exhaustive: true, only: "node"}, testtier.Exhaustive, "node"},
+		{"", selection{full: true, only: "node"}, testtier.Full, "node"},
 	} {
 		t.Setenv(testtier.Variable, row.env)
 		tier, checks, err := row.flags.resolve()

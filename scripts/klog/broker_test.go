@@ -211,7 +211,7 @@ func produceThroughKills(t *testing.T, count int, opts ...kgo.Opt) []string {
 	return values
 }
 
-func TestIdempotenceSurvivesDroppedAcksAndKills_CI(t *testing.T) {
+func TestIdempotenceSurvivesDroppedAcksAndKills(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const count = 100_000
 	t.Run("with it, each record is stored once and in order", func(t *testing.T) {

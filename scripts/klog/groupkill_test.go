@@ -310,7 +310,7 @@ func TestGroupLosesNoRecordAndNoCommitThroughKills(t *testing.T) {
 	runThroughKills(t, classicProtocol, clients)
 }
 
-func TestGroupWithTheConsumerProtocolLosesNothingThroughKills_CI(t *testing.T) {
+func TestGroupWithTheConsumerProtocolLosesNothingThroughKills(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	t.Parallel()
 	clients := map[string]killClient{"franz-go-uniform": {balancer: kgo.StickyBalancer()}}

@@ -64,7 +64,7 @@ func allocated(t *testing.T, line, dir string, stdout io.Writer) int64 {
 
 // A file of 2 GiB takes the memory of one of 2 MiB: nothing to speak of is allocated for a batch, a
 // record or a piece of a tail, even as garbage.
-func TestMemoryDoesNotGrowWithTheFile_CI(t *testing.T) {
+func TestMemoryDoesNotGrowWithTheFile(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, row := range []struct {
 		line string
@@ -99,7 +99,7 @@ func (h *held) Write(p []byte) (int, error) {
 }
 
 // In JSON each record makes some garbage; what is held does not grow with it.
-func TestRecordsInJSONAreNotHeld_CI(t *testing.T) {
+func TestRecordsInJSONAreNotHeld(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	var most [2]uint64
 	for i, n := range []int{100, 1000} {

@@ -99,7 +99,7 @@ func TestLessonProgramsNameTheClientsThatAreTested(t *testing.T) {
 	}
 }
 
-func TestLessonProgramsRunInGo_CI(t *testing.T) {
+func TestLessonProgramsRunInGo(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	language := loadLessonPrograms(t, "go")
 	if !testtier.Includes(testtier.Full) {

@@ -33,7 +33,7 @@ func TestAJudgeWithoutItsWatchdogEnds(t *testing.T) {
 	}
 }
 
-func TestTheWatchdogReportsALackOfMemory_CI(t *testing.T) {
+func TestTheWatchdogReportsALackOfMemory(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for name, source := range map[string]string{
 		"little by little":       "all = []\nwhile True:\n  all.append('x' * 1000000)",

@@ -75,7 +75,7 @@ func interruptedWhileItCompiles(t *testing.T, s syscall.Signal, args ...string) 
 	}
 }
 
-func TestASignalEndsABuildWhichLeavesTheEarlierSite_CI(t *testing.T) {
+func TestASignalEndsABuildWhichLeavesTheEarlierSite(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	if runtime.GOOS == "windows" {
 		t.Skip("no signals here")
@@ -104,7 +104,7 @@ func TestASignalEndsABuildWhichLeavesTheEarlierSite_CI(t *testing.T) {
 	}
 }
 
-func TestASignalEndsTheComparisonOfTwoBuilds_CI(t *testing.T) {
+func TestASignalEndsTheComparisonOfTwoBuilds(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	if runtime.GOOS == "windows" {
 		t.Skip("no signals here")

@@ -29,10 +29,11 @@ import (
 
 const usage = `usage: go run ./scripts/site COMMAND
 
-  build [-out DIR] [-at URL] [-preview]       build the static site
+  build [-out DIR] [-at URL]                  build the static site
   dist [-out DIR] [-at URL] [-release]        build the site and its offline downloads
   edge [-out DIR] [-at URL] [-bare]           build the site and the Cloudflare worker
   serve [-host HOST] [-port PORT] [-out DIR]  serve the site while it builds
+  test-site [-out DIR] [-fast]                build the site for the tests, with a plain engine
   package [-out DIR]                          write the release files and their checksums
   check                                       validate the pages without writing them
   steps [-lang L] [-page NAME] [-events]      list the guided steps with their key sentences
@@ -42,9 +43,9 @@ const usage = `usage: go run ./scripts/site COMMAND
 
 options:
   -out DIR    output directory; only an earlier build in it is replaced
-              (default dist; edge: .build/edge; package: .build/release)
+              (default dist for build and dist, and otherwise a folder in .build)
   -at URL     public URL of the site, for link previews and the 404 page
-  -preview    compress lightly and skip the slow checks, as serve does: not for deployment
+  -fast       leave out the slow checks and the offline downloads
   -release    also offer klog's binaries, the npm tarball and their checksums as downloads
   -bare       also build a minimal reference worker, for tests
   -cached     let both builds use Go's build cache, which is faster
@@ -86,23 +87,23 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	flags.SetOutput(stderr)
 	flags.Usage = func() { fmt.Fprint(stderr, usage) }
 	out, host, port, at, bare, cached := "dist", "127.0.0.1", 8080, "", false, false
-	preview, isRelease := false, false
+	isFast, isRelease := false, false
 	switch command {
 	case "build", "dist":
-		if command == "build" {
-			flags.BoolVar(&preview, "preview", preview, "build as serve does")
-		} else {
+		if command == "dist" {
 			flags.BoolVar(&isRelease, "release", isRelease, "also offer the files of a release")
 		}
 		flags.StringVar(&out, "out", out, "output directory; replaces an earlier build")
-		flags.Bool("heavy", false, "ignored: size never fails a build")
 		flags.StringVar(&at, "at", at, "public URL of the site, for link previews and the 404 page")
 	case "edge":
 		flags.StringVar(&out, "out", ".build/edge", "output directory")
 		flags.StringVar(&at, "at", at, "public URL of the site")
 		flags.BoolVar(&bare, "bare", bare, "also build a minimal reference worker, for tests")
+	case "test-site":
+		flags.StringVar(&out, "out", ".build/test-site", "output directory")
+		flags.BoolVar(&isFast, "fast", isFast, "leave out the slow checks and the offline downloads")
 	case "serve":
-		flags.StringVar(&out, "out", out, "output directory; replaces an earlier build")
+		flags.StringVar(&out, "out", ".build/serve", "output directory; replaces an earlier build")
 		flags.StringVar(&host, "host", host, "address to listen on")
 		flags.IntVar(&port, "port", port, "first port to try; 0 picks any free port")
 	case "package":
@@ -139,7 +140,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	}
 	switch command {
 	case "build":
-		return buildSite(ctx, root, out, site, preview, stdout)
+		return build.Site(ctx, root, out, site, stdout)
+	case "test-site":
+		return build.ForTests(ctx, root, out, isFast, stdout)
 	case "dist":
 		return build.Dist(ctx, root, out, site, isRelease, stdout)
 	case "edge":
@@ -193,13 +196,6 @@ func parse(flags *flag.FlagSet, args []string) (bool, error) {
 		return false, errUsage
 	}
 	return true, nil
-}
-
-func buildSite(ctx context.Context, root, out, site string, preview bool, stdout io.Writer) error {
-	if preview {
-		return build.Local(ctx, root, out, site, nil, stdout)
-	}
-	return build.Site(ctx, root, out, site, stdout)
 }
 
 func repro(ctx context.Context, root string, cached bool, stdout io.Writer) error {

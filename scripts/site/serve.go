@@ -25,7 +25,7 @@ func buildAndServe(
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(serving, listener, out, preview, stdout) }()
 
-	if err := build.Local(ctx, root, out, "", preview, stdout); err != nil {
+	if err := build.Local(ctx, root, out, preview, stdout); err != nil {
 		stopServing()
 		<-served
 		return err

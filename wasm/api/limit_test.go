@@ -42,7 +42,7 @@ func TestTheLongestDemosAreFarFromThePagesLimit(t *testing.T) {
 	}
 }
 
-func TestADemoEndsAtItsLimitAndTheNextCallWorks_CI(t *testing.T) {
+func TestADemoEndsAtItsLimitAndTheNextCallWorks(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, dir := range [][]demo.Set{nil, {{Name: "dir", Text: "d"}}} {
 		for _, spec := range demo.Specs() {

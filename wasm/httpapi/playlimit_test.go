@@ -15,7 +15,7 @@ import (
 	"kaenlog/wasm/httpapi"
 )
 
-func TestTheEdgePlaysEveryScriptOfTheCourse_CI(t *testing.T) {
+func TestTheEdgePlaysEveryScriptOfTheCourse(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	h := httpapi.New("b1")
 	h.MaxOperations = httpapi.EdgeOperations

@@ -73,7 +73,7 @@ func TestEveryTruncatedStreamIsInvalid(t *testing.T) {
 	}
 }
 
-func TestDecompressedSizeIsLimited_CI(t *testing.T) {
+func TestDecompressedSizeIsLimited(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const recordOverhead = 13
 	for _, over := range []int{0, 1, 1 << 20} {

@@ -27,7 +27,7 @@ func TestSourceCodeFailsTheGateUntilItsValuesAreConfirmed(t *testing.T) {
 	})
 }
 
-func TestTheFlagsThatTheReportListsPassTheGate_CI(t *testing.T) {
+func TestTheFlagsThatTheReportListsPassTheGate(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	listed := regexp.MustCompile(`(?m)^    (\w+): (--assume .*)$`)
 	for _, code := range []string{
@@ -91,7 +91,7 @@ func TestALoggedValueThatWasNotReadIsUndecided(t *testing.T) {
 	}
 }
 
-func TestWhatTheEnvironmentMayChangeIsUndecided_CI(t *testing.T) {
+func TestWhatTheEnvironmentMayChangeIsUndecided(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const (
 		acks    = "spring.kafka.producer.acks="

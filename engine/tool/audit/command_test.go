@@ -30,7 +30,7 @@ func audit(line string) cli.Result {
 	return Command(open).Run(strings.Fields("--faults 1 " + line))
 }
 
-func TestExitStatusAndMessage_CI(t *testing.T) {
+func TestExitStatusAndMessage(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, c := range []struct {
 		line string

@@ -60,7 +60,7 @@ func TestOnlyAnOverrideHidesATopicWithOneReplica(t *testing.T) {
 	})
 }
 
-func TestAnAssumptionFillsInGapsAndHidesNoRisk_CI(t *testing.T) {
+func TestAnAssumptionFillsInGapsAndHidesNoRisk(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const (
 		all      = gate + assumeTopic + "--assume acks=all "
@@ -112,7 +112,7 @@ func TestAFailedExportFailsTheGate(t *testing.T) {
 	})
 }
 
-func TestCarefulSettingsPassTheRecommendedGates_CI(t *testing.T) {
+func TestCarefulSettingsPassTheRecommendedGates(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const careful = carefulTopic + "acks=all\nauto.offset.reset=earliest"
 	checkGates(t, []gateCase{
@@ -122,7 +122,7 @@ func TestCarefulSettingsPassTheRecommendedGates_CI(t *testing.T) {
 	})
 }
 
-func TestAnUndecidedProblemIsNotAlsoFound_CI(t *testing.T) {
+func TestAnUndecidedProblemIsNotAlsoFound(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	out := gateCase{"acks=all", "--faults 2 --fail-on lost", 1, "cannot tell: lost"}.check(t)
 	if strings.Contains(out, "found lost") || strings.Contains(out, "(lost): yes") {
@@ -130,7 +130,7 @@ func TestAnUndecidedProblemIsNotAlsoFound_CI(t *testing.T) {
 	}
 }
 
-func TestRetriesThatMayEndBeforeAnElectionAreNotCleared_CI(t *testing.T) {
+func TestRetriesThatMayEndBeforeAnElectionAreNotCleared(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const (
 		flags     = assumeTopic + "--fail-on failed"
@@ -185,7 +185,7 @@ func TestAWarningAboutManyLinesIsPrintedOnce(t *testing.T) {
 	}
 }
 
-func TestAQuestionQuotesItsLineWithoutSecrets_CI(t *testing.T) {
+func TestAQuestionQuotesItsLineWithoutSecrets(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for line, quote := range map[string]string{
 		"acks=${KAFKA_ACKS}":                         "acks=${KAFKA_ACKS}",

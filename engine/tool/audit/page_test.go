@@ -55,7 +55,7 @@ func openPage(t *testing.T) func(text string, pairs ...string) answer {
 	}
 }
 
-func TestWorkersGiveThePageTheCommandsFindings_CI(t *testing.T) {
+func TestWorkersGiveThePageTheCommandsFindings(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pairs := []string{"replication.factor=2", "min.insync.replicas=1", "retries=1",
 		"consumer.commits=before-work"}
@@ -91,7 +91,7 @@ func TestWorkersGiveThePageTheCommandsFindings_CI(t *testing.T) {
 	}
 }
 
-func TestAnAnswerAndThenTheRemedyLeaveNothingToFix_CI(t *testing.T) {
+func TestAnAnswerAndThenTheRemedyLeaveNothingToFix(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	ask, text := openPage(t), "acks=${SECRET}\nreplication.factor=3\nmin.insync.replicas=2"
 	a := finish(ask, text)
@@ -109,7 +109,7 @@ func TestAnAnswerAndThenTheRemedyLeaveNothingToFix_CI(t *testing.T) {
 	}
 }
 
-func TestSourceCodeIsOnlySafeAsWrittenAlsoInALinkAndAfterARemedy_CI(t *testing.T) {
+func TestSourceCodeIsOnlySafeAsWrittenAlsoInALinkAndAfterARemedy(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	ask := openPage(t)
 	safe := finish(ask, `p.put("acks", "all"); p.putAll(x);`+"\n"+describedTopic)
@@ -127,7 +127,7 @@ func TestSourceCodeIsOnlySafeAsWrittenAlsoInALinkAndAfterARemedy_CI(t *testing.T
 	}
 }
 
-func TestARemedyForAConsumerAnswersWhenItCommits_CI(t *testing.T) {
+func TestARemedyForAConsumerAnswersWhenItCommits(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	ask := openPage(t)
 	for _, consumer := range []string{"enable.auto.commit=false",

@@ -82,7 +82,7 @@ func isCalledSafe(searcher *search.Searcher, in lossy, line string) bool {
 	return status == 0 || r.Recognised && r.isLossAsWritten()
 }
 
-func TestALineThatWasNotUnderstoodIsNeverCalledSafe_CI(t *testing.T) {
+func TestALineThatWasNotUnderstoodIsNeverCalledSafe(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	searcher := search.NewSearcher(2, search.Parallel)
 	for _, in := range lossyInputs {

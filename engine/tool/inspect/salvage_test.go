@@ -50,7 +50,7 @@ func salvage(t *testing.T, segments map[int64][]byte) (log []byte, lost string) 
 	return log, strings.TrimSpace(v.ranges)
 }
 
-func TestOneFlippedBitCostsOnlyItsBatch_CI(t *testing.T) {
+func TestOneFlippedBitCostsOnlyItsBatch(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const base, size = 12, 115
 	good := logtest.Log(base, 5)

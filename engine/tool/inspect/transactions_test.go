@@ -176,7 +176,7 @@ func TestTransactionIndexIsComparedWithTheMarkers(t *testing.T) {
 	}
 }
 
-func TestEveryTruncationOfATransactionIndexIsRebuilt_CI(t *testing.T) {
+func TestEveryTruncationOfATransactionIndexIsRebuilt(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	whole := txnLog("7 | 7- 8 8- | .", [4]int64{7, 0, 1, 2}, [4]int64{8, 2, 3, 4})
 	index := fileAt(1, ".txnindex")

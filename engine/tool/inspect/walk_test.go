@@ -165,7 +165,7 @@ func TestADirectoryWithASegmentsNameIsAFault(t *testing.T) {
 
 // A flip is a fault unless it is where Kafka does not see it either: in the low bytes of a base
 // offset or in the leader epoch, which no CRC covers.
-func TestEveryFlipIsToldOrCantBeSeen_CI(t *testing.T) {
+func TestEveryFlipIsToldOrCantBeSeen(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	b := kafka(t)
 	told, unseen := 0, 0

@@ -322,7 +322,7 @@ func (s *shop) isActive(file string) bool {
 		func(p *broker.Partition) bool { return strings.Contains(file, p.Name()) })
 }
 
-func TestTheBrokerResumesByItselfAfterEveryOutage_CI(t *testing.T) {
+func TestTheBrokerResumesByItselfAfterEveryOutage(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	step := stride
 	if !testtier.Includes(testtier.Full) {

@@ -57,7 +57,7 @@ func history(s story, r *rand.Rand) {
 }
 
 // What State says is true in every state that a crash can leave, and its sizes are reached.
-func TestStateIsTrueOfEveryCrash_CI(t *testing.T) {
+func TestStateIsTrueOfEveryCrash(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const histories, most = 600, 800
 	looked := 0

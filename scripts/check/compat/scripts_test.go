@@ -40,7 +40,7 @@ func TestASampleOfTheScriptsKeepsItsExitStatus(t *testing.T) {
 	}
 }
 
-func TestEveryScriptKeepsItsExitStatus_CI(t *testing.T) {
+func TestEveryScriptKeepsItsExitStatus(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	t.Parallel()
 	k := builtKlog(t)

@@ -10,7 +10,7 @@ import (
 
 // The recorded programs are the course's solutions, which are right for any data. A program that
 // relies on a task's own values may fail once the judge tries more.
-func TestWorkshopSolutionsStillHold_CI(t *testing.T) {
+func TestWorkshopSolutionsStillHold(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	t.Parallel()
 	k := builtKlog(t)

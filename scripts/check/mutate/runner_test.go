@@ -67,7 +67,7 @@ func change(name, before, after string, packages ...string) mutation {
 		edits: []edit{{"sum/sum.go", before, after}}}
 }
 
-func TestEachKindOfEndIsTold_CI(t *testing.T) {
+func TestEachKindOfEndIsTold(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	root := repository(t)
 	var progress bytes.Buffer
@@ -109,7 +109,7 @@ func TestEachKindOfEndIsTold_CI(t *testing.T) {
 	}
 }
 
-func TestAMutationThatDoesNotCompileSpoilsNoOther_CI(t *testing.T) {
+func TestAMutationThatDoesNotCompileSpoilsNoOther(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	r := runner{root: repository(t), jobs: 2, timeout: time.Minute, progress: io.Discard}
 	results, err := r.all(t.Context(), []mutation{
@@ -168,7 +168,7 @@ func TestEveryMutationAppliesToTheSource(t *testing.T) {
 	}
 }
 
-func TestTestsThatFailAnywayAreAnError_CI(t *testing.T) {
+func TestTestsThatFailAnywayAreAnError(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	root := repository(t)
 	file := filepath.Join(root, "other", "other_test.go")

@@ -21,10 +21,9 @@ const (
 	Fast Tier = iota
 	CI
 	Full
-	Exhaustive
 )
 
-var names = []string{"fast", "ci", "full", "exhaustive"}
+var names = []string{"fast", "ci", "full"}
 
 // Env returns the entry of an environment that selects the tier.
 func (t Tier) Env() string { return Variable + "=" + names[t] }

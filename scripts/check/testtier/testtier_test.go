@@ -14,10 +14,10 @@ func (r *skipRecorder) Skipf(format string, args ...any) { r.reason = fmt.Sprint
 
 func TestARunSkipsTheTiersAboveItsOwn(t *testing.T) {
 	for value, highest := range map[string]Tier{
-		"": Fast, "fast": Fast, "ci": CI, "full": Full, "exhaustive": Exhaustive,
+		"": Fast, "fast": Fast, "ci": CI, "full": Full,
 	} {
 		t.Setenv(Variable, value)
-		for tier := Fast; tier <= Exhaustive; tier++ {
+		for tier := Fast; tier <= Full; tier++ {
 			want := ""
 			if tier > highest {
 				want = "set " + tier.Env() + " to run this test"

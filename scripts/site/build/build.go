@@ -35,10 +35,21 @@ const (
 	favicon          = "favicon.svg"
 )
 
+// purpose is who a build is for. It decides how the wasm modules are compressed.
+type purpose int
+
+const (
+	forReaders purpose = iota
+	forServe
+	forTests
+)
+
 // options say how one build differs from another.
 type options struct {
+	purpose     purpose
+	skipsChecks bool // skip the slow checks, on which no page depends
+
 	at      string          // the site's address with a final slash, or ""
-	isLocal bool            // compress lightly, and skip the checks that no page depends on
 	preview *server.Preview // if not nil, it gets the pages and each module as early as possible
 	stdout  io.Writer       // gets a line for each stage
 
@@ -53,17 +64,21 @@ func Site(ctx context.Context, root, out, site string, stdout io.Writer) error {
 	return build(ctx, root, out, options{at: site, stdout: stdout})
 }
 
-// Local is Site for this machine. It skips the slow checks and compresses quickly, so its engine is
-// a larger download. It fills and opens preview along the way, unless that is nil.
-func Local(
-	ctx context.Context, root, out, site string, preview *server.Preview, stdout io.Writer,
-) error {
-	err := build(ctx, root, out, options{at: site, isLocal: true, preview: preview, stdout: stdout})
-	if err != nil {
-		return err
+// Local is Site for `make serve`. It skips the slow checks and compresses quickly, so its engine is
+// a larger download. It fills and opens preview along the way.
+func Local(ctx context.Context, root, out string, preview *server.Preview, stdout io.Writer) error {
+	return build(ctx, root, out,
+		options{purpose: forServe, skipsChecks: true, preview: preview, stdout: stdout})
+}
+
+// ForTests is Dist with an engine that starts quickly, because it is not compressed. With isFast,
+// it leaves out the slow checks and the offline downloads.
+func ForTests(ctx context.Context, root, out string, isFast bool, stdout io.Writer) error {
+	o := options{purpose: forTests, skipsChecks: isFast, stdout: stdout}
+	if !isFast {
+		o.extra = (*builder).downloads
 	}
-	fmt.Fprintln(stdout, "before you deploy, run `make build`: it checks and compresses more")
-	return nil
+	return build(ctx, root, out, o)
 }
 
 // Dist is Site with the offline downloads, and optionally with the other files of a release.
@@ -140,7 +155,7 @@ func (b *builder) stages(ctx context.Context) []stage {
 	withoutModules := []stage{
 		{run: inMemory(b.load), announcement: "playing the lessons' scripts"},
 		{run: inMemory(b.check), announcement: "checking exercises, sliders and incidents",
-			isSkipped: b.isLocal},
+			isSkipped: b.skipsChecks},
 		{run: inMemory(b.pageAssets), announcement: "bundling scripts and styles"},
 	}
 	withModules := []stage{

@@ -22,13 +22,13 @@ func builtSite(t *testing.T, root string) string {
 		return built
 	}
 	out := filepath.Join(t.TempDir(), "dist")
-	if err := Dist(t.Context(), root, out, "", false, io.Discard); err != nil {
+	if err := ForTests(t.Context(), root, out, false, io.Discard); err != nil {
 		t.Fatal(err)
 	}
 	return out
 }
 
-func TestTheWholeSite_CI(t *testing.T) {
+func TestTheWholeSite(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	root, err := filepath.Abs("../../..")
 	if err != nil {

@@ -125,9 +125,9 @@ func (b *builder) embed(worker []byte, client page.Client) {
 func (b *builder) addEmbedModule(name string, module wasmModule) moduleFiles {
 	script := b.classic("embed/packed.js", module.asDefine())
 	return moduleFiles{
-		Wasm:            b.addEmbedHashed(name+packedInfix, ".wasm", module.packed),
-		WasmSize:        int64(len(module.packed)),
-		WasmSHA256:      output.SHA256(module.packed),
+		Wasm:            b.addEmbedHashed(name+packedInfix, ".wasm", module.file),
+		WasmSize:        int64(len(module.file)),
+		WasmSHA256:      output.SHA256(module.file),
 		Packed:          b.addEmbedHashed(name+"-packed", ".js", script),
 		PackedIntegrity: integrityWithAnyLineEnds(script),
 	}

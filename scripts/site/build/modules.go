@@ -13,8 +13,12 @@ import (
 // in .wasm, because some hosts refuse extensions that they do not know.
 const packedInfix = ".lzma"
 
-// wasmModule is a compiled module, and the compressed form that browsers download.
-type wasmModule struct{ raw, packed []byte }
+// wasmModule is a compiled module in each of its forms.
+type wasmModule struct {
+	raw    []byte
+	packed []byte // compressed
+	file   []byte // what a page fetches; the loader takes either form
+}
 
 // text returns the module in the form that a script can hold.
 func (m wasmModule) text() string { return base64.StdEncoding.EncodeToString(m.packed) }
@@ -64,14 +68,17 @@ func (b *builder) modules() map[string]*wasmModule {
 
 // effort is how hard to compress what every reader downloads.
 func (b *builder) effort() lzma.Effort {
-	if b.isLocal {
-		return lzma.Fastest
+	if b.purpose == forReaders {
+		return lzma.Best
 	}
-	return lzma.Best
+	return lzma.Fastest
 }
 
 // compress packs the modules side by side. Only those of the chapters, of the quotes and of a saved
 // course are worth the best effort.
+//
+// Unpacking is three quarters of an engine's start, so tests fetch the two large modules plain. The
+// other modules and the scripts that hold one stay compressed, so each way of delivery is tested.
 func (b *builder) compress() error {
 	saved := b.effort()
 	others := saved
@@ -83,9 +90,15 @@ func (b *builder) compress() error {
 		&b.lessonWasm: saved, &b.demosWasm: saved, &b.auditWasm: saved,
 		&b.edgeWasm: others, &b.inspectorWasm: others,
 	} {
-		all.Go(func() { module.packed = b.pack(module.raw, effort) })
+		all.Go(func() {
+			module.packed = b.pack(module.raw, effort)
+			module.file = module.packed
+		})
 	}
 	all.Wait()
+	if b.purpose == forTests {
+		b.lessonWasm.file, b.auditWasm.file = b.lessonWasm.raw, b.auditWasm.raw
+	}
 	return nil
 }
 

@@ -73,7 +73,7 @@ func (b *builder) moduleAssets() error {
 	data["build"] = output.Hash([]byte(strings.Join(b.out.Names(), " "))) // hashed names, so far
 
 	assets := b.engineAssets(data["wasm"], data["worker"])
-	assets["savedWasm"] = map[string]any{"path": data["saved-wasm"], "size": len(b.auditWasm.packed),
+	assets["savedWasm"] = map[string]any{"path": data["saved-wasm"], "size": len(b.auditWasm.file),
 		"sha256": b.assets.AuditData["sha256"]}
 	b.record(b.out.Add("klog.mjs", b.esm("embed/klog.js", defines{"__KLOG_ASSETS__": assets})))
 	b.embed(worker, b.client)
@@ -107,15 +107,15 @@ func (b *builder) module(prefix, name string, wasm wasmModule, worker []byte) st
 
 // engineData adds a wasm module, and returns the data attributes that make it a page's engine.
 func (b *builder) engineData(name string, wasm wasmModule, worker []byte) map[string]string {
-	return map[string]string{"wasm": b.asset(name+packedInfix, ".wasm", wasm.packed),
-		"size": strconv.Itoa(len(wasm.packed)), "sha256": output.SHA256(wasm.packed),
-		"download-mb": megabytes(int64(len(wasm.packed)) + archive.GzipSize(worker))}
+	return map[string]string{"wasm": b.asset(name+packedInfix, ".wasm", wasm.file),
+		"size": strconv.Itoa(len(wasm.file)), "sha256": output.SHA256(wasm.file),
+		"download-mb": megabytes(int64(len(wasm.file)) + archive.GzipSize(worker))}
 }
 
 // engineAssets tells klog.mjs where its files are.
 func (b *builder) engineAssets(wasm, worker string) map[string]any {
 	return map[string]any{"worker": worker, "wasm": wasm,
-		"wasmSize": len(b.lessonWasm.packed), "wasmSha256": output.SHA256(b.lessonWasm.packed)}
+		"wasmSize": len(b.lessonWasm.file), "wasmSha256": output.SHA256(b.lessonWasm.file)}
 }
 
 // The methods below keep their first error in b.err, so that a step can check once.

@@ -82,7 +82,7 @@ func publicPackages(t *testing.T) []string {
 	return slices.DeleteFunc(strings.Fields(libraries), isInternal)
 }
 
-func TestTheSourceZipHasEachFileThatTheCompilerReads_CI(t *testing.T) {
+func TestTheSourceZipHasEachFileThatTheCompilerReads(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	dir := unpackedSource(t)
 	list := slices.Concat([]string{"go", "list", "-deps", "-f",

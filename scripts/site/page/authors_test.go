@@ -12,7 +12,7 @@ import (
 
 // The page for authors lists what a tag's section may be: what a run with the golden flags, which
 // are the element's own, prints of each demo.
-func TestThePageForAuthorsHasTheSectionsOfEachDemo_CI(t *testing.T) {
+func TestThePageForAuthorsHasTheSectionsOfEachDemo(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	row := regexp.MustCompile("(?m)^\\| `(\\w+)` \\| (`[^|]+`) \\|$")
 	want := map[string]string{}

@@ -17,7 +17,7 @@ func listingText(lines []listingLine) (text string) {
 	return text
 }
 
-func TestTheSettingsCardMarksTheLineThatLosesARecord_CI(t *testing.T) {
+func TestTheSettingsCardMarksTheLineThatLosesARecord(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	open := func(string) (io.ReadCloser, error) {
 		return io.NopCloser(strings.NewReader(listingText(settingsListing))), nil
@@ -29,7 +29,7 @@ func TestTheSettingsCardMarksTheLineThatLosesARecord_CI(t *testing.T) {
 	}
 }
 
-func TestTheFrontPageShowsItsRunsWithoutScripts_CI(t *testing.T) {
+func TestTheFrontPageShowsItsRunsWithoutScripts(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	wants(t, string(pages["en/index.html"]),
@@ -41,7 +41,7 @@ func TestTheFrontPageShowsItsRunsWithoutScripts_CI(t *testing.T) {
 	wants(t, string(pages["index.html"]), `<td>log end offset</td><td>10 `)
 }
 
-func TestAMistakeInTheCardsIsReported_CI(t *testing.T) {
+func TestAMistakeInTheCardsIsReported(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const place = ":::golden recovery"
 	checkFaults(t, []faultCase{

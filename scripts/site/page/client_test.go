@@ -29,7 +29,7 @@ func clientData(t *testing.T) Client {
 	return client
 }
 
-func TestClientDataDescribesEachLineOfTheGoldenOutput_CI(t *testing.T) {
+func TestClientDataDescribesEachLineOfTheGoldenOutput(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	client := clientData(t)
 	for _, spec := range demo.Specs() {
@@ -52,7 +52,7 @@ func TestClientDataDescribesEachLineOfTheGoldenOutput_CI(t *testing.T) {
 	}
 }
 
-func TestClientDataHasFlagsWithExactBoundsAndNoPageMessages_CI(t *testing.T) {
+func TestClientDataHasFlagsWithExactBoundsAndNoPageMessages(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	client := clientData(t)
 	dedup, err := json.Marshal(client.Content.Demos["dedup"])

@@ -49,7 +49,7 @@ func rerunsFile(t *testing.T, changes map[string][]recording.Change) *fstest.Map
 	return &fstest.MapFile{Data: data}
 }
 
-func TestOnlyAScriptThatKafkaConfirmedHasTheMark_CI(t *testing.T) {
+func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	sources := *repoSources(t) // a copy, which needs only its marks loaded again
 	sources.scenarios = maps.Clone(sources.scenarios)

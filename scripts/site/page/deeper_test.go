@@ -24,7 +24,7 @@ func TestEachDeeperSectionIsAnOpenFold(t *testing.T) {
 		fold+`<h2 id="d">`, `Two.`, `</details>`)
 }
 
-func TestALessonEndsOnItsExercise_CI(t *testing.T) {
+func TestALessonEndsOnItsExercise(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	lessons := 0
 	for name, page := range renderSite(t) {
@@ -46,7 +46,7 @@ func TestALessonEndsOnItsExercise_CI(t *testing.T) {
 	}
 }
 
-func TestAFoldSaysWhetherItHasGoldenOutput_CI(t *testing.T) {
+func TestAFoldSaysWhetherItHasGoldenOutput(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	golden := regexp.MustCompile(`<klog-demo |<pre slot="expected"`)
 	for name, page := range renderSite(t) {
@@ -59,7 +59,7 @@ func TestAFoldSaysWhetherItHasGoldenOutput_CI(t *testing.T) {
 	}
 }
 
-func TestAMisplacedDeeperIsReported_CI(t *testing.T) {
+func TestAMisplacedDeeperIsReported(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for rest, want := range map[string]string{
 		"":                                      "must come right before an h2",

@@ -48,7 +48,7 @@ func renderWith(t *testing.T, text string, assets Assets) (th, en string) {
 	return string(pages["index.html"]), string(pages["en/index.html"])
 }
 
-func TestFilesAreToldByTheNamesThatTheBuildGaveThem_CI(t *testing.T) {
+func TestFilesAreToldByTheNamesThatTheBuildGaveThem(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	text := ":::element files\n\nIt is {{embed:size klog-demo.js}}, then " +
 		"{{embed:size klog.lzma.wasm klog-worker.js}}, or `{{embed:size klog-demo.all.js}}`; " +
@@ -69,7 +69,7 @@ func TestFilesAreToldByTheNamesThatTheBuildGaveThem_CI(t *testing.T) {
 	}
 }
 
-func TestWhatElementsDoNotHaveIsRefused_CI(t *testing.T) {
+func TestWhatElementsDoNotHaveIsRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a table of nothing", withElement(":::element colours"), thIndex, ":::element",

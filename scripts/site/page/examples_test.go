@@ -7,7 +7,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func TestEachScenarioIsInExactlyOneSubject_CI(t *testing.T) {
+func TestEachScenarioIsInExactlyOneSubject(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, c := range []struct{ json, want string }{
 		{`{"retries": ["lost-ack"]}`, ""},

@@ -53,7 +53,7 @@ func TestAnExerciseCanKeepAnOlderID(t *testing.T) {
 	wants(t, page, `id="playground-first" preset="second-order"`)
 }
 
-func TestBadExercisesAreRefused_CI(t *testing.T) {
+func TestBadExercisesAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	with := func(old, new string) func(*testing.T, fstest.MapFS) {
 		return both("lesson", playground, strings.Replace(exercise, old, new, 1))

@@ -85,7 +85,7 @@ func checkFaults(t *testing.T, cases []faultCase) {
 	}
 }
 
-func TestGoldenOutputThatDoesNotHoldIsRefused_CI(t *testing.T) {
+func TestGoldenOutputThatDoesNotHoldIsRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"golden output without a name", both("index", ":::golden recovery", ":::golden"),
@@ -114,7 +114,7 @@ func TestGoldenOutputThatDoesNotHoldIsRefused_CI(t *testing.T) {
 	})
 }
 
-func TestBadMessagesAreRefused_CI(t *testing.T) {
+func TestBadMessagesAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	inBoth := func(old, new string) func(*testing.T, fstest.MapFS) {
 		return func(t *testing.T, s fstest.MapFS) {
@@ -149,7 +149,7 @@ func TestARunThatDiffersFromItsGoldenFileIsRefused(t *testing.T) {
 	}
 }
 
-func TestAFileThatIsMissingOrBrokenIsOneFault_CI(t *testing.T) {
+func TestAFileThatIsMissingOrBrokenIsOneFault(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, tc := range []struct {
 		story, says string

@@ -62,7 +62,7 @@ func TestAGuideCanKeepTheIDOfItsSavedWork(t *testing.T) {
 	wants(t, page, `data-player="guide-old"`, `<klog-playground id="guide-old"`)
 }
 
-func TestMistakesInAGuidesMarkdown_CI(t *testing.T) {
+func TestMistakesInAGuidesMarkdown(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for body, want := range map[string]string{
 		"Text.\n":                         `guides/tea.json:1: no page shows the guide "tea"`,
@@ -82,7 +82,7 @@ func TestMistakesInAGuidesMarkdown_CI(t *testing.T) {
 	}
 }
 
-func TestAPageMustAgreeWithItsGuess_CI(t *testing.T) {
+func TestAPageMustAgreeWithItsGuess(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const (
 		guide = `{"tea": {"script": ["send tea"], "steps": [{"run": ["resend"],

@@ -16,7 +16,7 @@ import (
 )
 
 // The figures are what the manual's curl prints of the same requests, and a golden file's size.
-func TestThePageTellsWhatTheAPIAnswers_CI(t *testing.T) {
+func TestThePageTellsWhatTheAPIAnswers(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	want := map[string][3]string{
 		"list":  {"200", "application/json", ""},

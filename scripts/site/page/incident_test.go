@@ -126,7 +126,7 @@ func TestWithoutScriptsAnIncidentShowsItsEvidenceAndFoldsItsAnswers(t *testing.T
 	}
 }
 
-func TestOnlyTheListAndTheRouteLeadToAnIncident_CI(t *testing.T) {
+func TestOnlyTheListAndTheRouteLeadToAnIncident(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	files := renderWithIncident(t, testAssets)
 	wants(t, string(files["en/on-call.html"]), `href="on-call-late.html"`, "<span>Lag</span>",
@@ -179,7 +179,7 @@ func TestTheSearchHasOnlyAnIncidentsTitleAndAlert(t *testing.T) {
 	}
 }
 
-func TestAMistakeInAnIncidentIsReported_CI(t *testing.T) {
+func TestAMistakeInAnIncidentIsReported(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, tc := range []struct{ file, old, new, want string }{
 		{lateFile, "handled-count=44", "handled-count=90", "no single choice or pair"},

@@ -6,7 +6,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func TestThePictureKeyHasItsMarksInWords_CI(t *testing.T) {
+func TestThePictureKeyHasItsMarksInWords(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	wants(t, string(renderSite(t)["en/picture-key.html"]),
 		`<div class="marks">`, `<dt>On disk</dt><dd>A record `,

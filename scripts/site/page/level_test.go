@@ -43,7 +43,7 @@ func addWorkshop(t *testing.T, site fstest.MapFS) {
 		"parallel", "points", "payment", "outbox"]`)
 }
 
-func TestALevelsPageHasTheEnginesTaskAndFailure_CI(t *testing.T) {
+func TestALevelsPageHasTheEnginesTaskAndFailure(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	site := copySite(t)
 	addWorkshop(t, site)
@@ -56,7 +56,7 @@ func TestALevelsPageHasTheEnginesTaskAndFailure_CI(t *testing.T) {
 		`href="lesson.html"`, "was acked, but is gone from the log", `href="workshop-dedup.html"`)
 }
 
-func TestAnApplicationsDebriefLeadsToRealCode_CI(t *testing.T) {
+func TestAnApplicationsDebriefLeadsToRealCode(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	site := copySite(t)
 	addWorkshop(t, site)
@@ -73,7 +73,7 @@ func TestAnApplicationsDebriefLeadsToRealCode_CI(t *testing.T) {
 	}
 }
 
-func TestAMistakeInALevelIsReported_CI(t *testing.T) {
+func TestAMistakeInALevelIsReported(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, tc := range []struct{ file, old, new, want string }{
 		{"content/workshop/produce.star", "log.sync()", "pass", "the solution does not hold"},

@@ -86,7 +86,7 @@ func TestAMissingManualIsReported(t *testing.T) {
 	}
 }
 
-func TestTheManualIsSearchedApartFromTheCourse_CI(t *testing.T) {
+func TestTheManualIsSearchedApartFromTheCourse(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	course, err := repoSources(t).SearchIndexes(testAssets)
 	if err != nil {

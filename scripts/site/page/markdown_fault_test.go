@@ -17,7 +17,7 @@ func beforeIt(line, text string) func(*testing.T, fstest.MapFS) {
 	return both("lesson", line, text+"\n\n"+line)
 }
 
-func TestMarkdownOfAnotherKindIsRefused_CI(t *testing.T) {
+func TestMarkdownOfAnotherKindIsRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a directive nobody knows", both("index", ":::golden recovery", ":::goldne recovery"),
@@ -71,7 +71,7 @@ func TestMarkdownOfAnotherKindIsRefused_CI(t *testing.T) {
 	})
 }
 
-func TestHeadingsOutOfOrderAreRefused_CI(t *testing.T) {
+func TestHeadingsOutOfOrderAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a heading without an id", both("index", " {#dedup}", ""), enIndex, "## The ack is lost",
@@ -95,7 +95,7 @@ func TestHeadingsOutOfOrderAreRefused_CI(t *testing.T) {
 	})
 }
 
-func TestLinksThatLeadNowhereAreRefused_CI(t *testing.T) {
+func TestLinksThatLeadNowhereAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"to no id of the page", beforeIt(playground, "[x](#nowhere)"), thLesson, "[x]",
@@ -120,7 +120,7 @@ func TestLinksThatLeadNowhereAreRefused_CI(t *testing.T) {
 	})
 }
 
-func TestTranslationsOfAnotherShapeAreRefused_CI(t *testing.T) {
+func TestTranslationsOfAnotherShapeAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	gone := func(name string) func(*testing.T, fstest.MapFS) {
 		return func(_ *testing.T, s fstest.MapFS) { delete(s, name) }

@@ -7,7 +7,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func TestMissingPageLeadsBack_CI(t *testing.T) {
+func TestMissingPageLeadsBack(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for site, want := range map[string][]string{
 		"": {`href="assets/a.css"`, `href="../assets/a.css"`, `href="index.html"`,
@@ -26,7 +26,7 @@ func TestMissingPageLeadsBack_CI(t *testing.T) {
 	}
 }
 
-func TestCardsNameThePage_CI(t *testing.T) {
+func TestCardsNameThePage(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	files := renderFrom(t, repoSources(t), Assets{Site: "https://example.org/log/"})
 	for name, address := range map[string]string{

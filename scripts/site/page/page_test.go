@@ -14,7 +14,7 @@ import (
 	"kaenlog/scripts/site/content/linebreak"
 )
 
-func TestDemosContainTheGoldenTextOfThePagesLanguage_CI(t *testing.T) {
+func TestDemosContainTheGoldenTextOfThePagesLanguage(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	for _, l := range langs {
@@ -35,7 +35,7 @@ func TestDemosContainTheGoldenTextOfThePagesLanguage_CI(t *testing.T) {
 	}
 }
 
-func TestPagesObeyAStrictPolicy_CI(t *testing.T) {
+func TestPagesObeyAStrictPolicy(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	forbidden := map[string]*regexp.Regexp{
 		"a style element":      regexp.MustCompile(`(?i)<style`),
@@ -62,7 +62,7 @@ func TestPagesObeyAStrictPolicy_CI(t *testing.T) {
 	}
 }
 
-func TestIDsAreUniqueAndEveryReferenceLeadsToOne_CI(t *testing.T) {
+func TestIDsAreUniqueAndEveryReferenceLeadsToOne(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	id := regexp.MustCompile(`\sid="([^"]+)"`)
 	ref := regexp.MustCompile(`\s(?:href="#|for="|aria-labelledby="|aria-describedby="|` +
@@ -85,7 +85,7 @@ func TestIDsAreUniqueAndEveryReferenceLeadsToOne_CI(t *testing.T) {
 	}
 }
 
-func TestBothLanguagesHaveTheSamePlaces_CI(t *testing.T) {
+func TestBothLanguagesHaveTheSamePlaces(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	id := regexp.MustCompile(`\sid="([^"]+)"`)
@@ -104,7 +104,7 @@ func TestBothLanguagesHaveTheSamePlaces_CI(t *testing.T) {
 	}
 }
 
-func TestAssetsAreRelativeToThePage_CI(t *testing.T) {
+func TestAssetsAreRelativeToThePage(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	for name, root := range map[string]string{"index.html": "", "en/index.html": "../",
@@ -128,7 +128,7 @@ func TestAssetsAreRelativeToThePage_CI(t *testing.T) {
 	}
 }
 
-func TestRenderingTwiceGivesTheSameBytes_CI(t *testing.T) {
+func TestRenderingTwiceGivesTheSameBytes(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	a := renderSite(t)
 	b := renderFrom(t, repoSources(t), testAssets)

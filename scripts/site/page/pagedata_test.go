@@ -30,7 +30,7 @@ func renderPage(t *testing.T, body string, assets Assets) map[string][]byte {
 	return pages
 }
 
-func TestAPageCarriesOnlyTheDataOfItsWidgets_CI(t *testing.T) {
+func TestAPageCarriesOnlyTheDataOfItsWidgets(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, c := range []struct{ file, body, want string }{
 		{"index.html", "Text.\n", ""},

@@ -120,7 +120,7 @@ func TestTheGlossaryHasEveryTermAndWhereItIsExplained(t *testing.T) {
 	wants(t, string(pages["glossary.html"]), `<div id="term-batch">`, `record ที่เดินทางด้วยกัน`)
 }
 
-func TestPagesLeadToEachOtherInTheOrderOfTheList_CI(t *testing.T) {
+func TestPagesLeadToEachOtherInTheOrderOfTheList(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderTestSite(t)
 	wants(t, string(pages["en/lesson.html"]),
@@ -158,7 +158,7 @@ func TestEveryPageMessageIsUsed(t *testing.T) {
 	}
 }
 
-func TestHeadingsGoDownOneLevelAtATime_CI(t *testing.T) {
+func TestHeadingsGoDownOneLevelAtATime(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	heading := regexp.MustCompile(`<h([1-6])[ >]|role="heading" aria-level="([1-6])"`)
 	for name, page := range renderSite(t) {
@@ -181,7 +181,7 @@ func TestHeadingsGoDownOneLevelAtATime_CI(t *testing.T) {
 	}
 }
 
-func TestASubjectBeginsAGroupInTheContents_CI(t *testing.T) {
+func TestASubjectBeginsAGroupInTheContents(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	wants(t, string(renderSite(t)["en/questions.html"]),
 		`<strong class="toc-subject">Consumer groups</strong><a href="#more-consumers">`,

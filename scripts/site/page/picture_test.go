@@ -82,7 +82,7 @@ func elementsOf(t *testing.T, figure string) []svgElement {
 	}
 }
 
-func TestEveryPictureIsWholeInThePage_CI(t *testing.T) {
+func TestEveryPictureIsWholeInThePage(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	for _, l := range langs {
@@ -93,7 +93,7 @@ func TestEveryPictureIsWholeInThePage_CI(t *testing.T) {
 	}
 }
 
-func TestEveryDemosPicturesCanBeAskedFor_CI(t *testing.T) {
+func TestEveryDemosPicturesCanBeAskedFor(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, spec := range demo.Specs() {
 		for i, p := range goldenPictures(t, langs[0], spec.Name) {
@@ -168,7 +168,7 @@ func sentencesOf(t *testing.T, l lang, p *picture.Picture, figure string) {
 	}
 }
 
-func TestWordsOfPicturesThatDoNotHoldAreRefused_CI(t *testing.T) {
+func TestWordsOfPicturesThatDoNotHoldAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a missing message", in(enDemo, `.batch.covered":`, `.batch.unused":`), enFolder, "",

@@ -86,7 +86,7 @@ func TestAGoldenScenarioShowsItsCommittedTranscript(t *testing.T) {
 	}
 }
 
-func TestBadPlaygroundsAreRefused_CI(t *testing.T) {
+func TestBadPlaygroundsAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const presets, klog = "content/presets/lesson.json", "content/scenarios/lost-ack.klog"
 	arg := func(text string) func(*testing.T, fstest.MapFS) {
@@ -150,7 +150,7 @@ func TestEachPlayerStartsAPart(t *testing.T) {
 	}
 }
 
-func TestOnlyTheHostedSiteHasTheInspectorAndTheHTTPForm_CI(t *testing.T) {
+func TestOnlyTheHostedSiteHasTheInspectorAndTheHTTPForm(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, medium := range []Medium{Site, Zip, Single} {
 		page := renderBody(t, "Text.\n\n## Files {#files}\n\n:::inspector\n\n:::http\n", medium)

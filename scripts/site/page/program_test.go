@@ -141,7 +141,7 @@ func TestADownloadLinkHoldsTheProgramWithoutMarkers(t *testing.T) {
 	}
 }
 
-func TestBadProgramsAreRefused_CI(t *testing.T) {
+func TestBadProgramsAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	with := func(old, new string) func(*testing.T, fstest.MapFS) {
 		return func(t *testing.T, site fstest.MapFS) {

@@ -23,7 +23,7 @@ func addPart(t *testing.T, site fstest.MapFS, practice string) {
 	both("index", "{#top}\n", "{#top}\n\n[batch](term:batch), [offset](term:offset)\n")(t, site)
 }
 
-func TestTheCardsTheMenuAndNextFollowTheRoute_CI(t *testing.T) {
+func TestTheCardsTheMenuAndNextFollowTheRoute(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	route := strings.Fields(`primer 09-partitions 05-offsets 10-groups 04-fetch
 		workshop-commit workshop-dead-letter workshop-parallel
@@ -66,7 +66,7 @@ func TestTheCardsTheMenuAndNextFollowTheRoute_CI(t *testing.T) {
 	wants(t, string(pages["en/07-idem.html"]), `Guarantees, lesson 2 of 6 · chapter 7`)
 }
 
-func TestAPartEndsWithItsLevelsItsIncidentsAndTheNextPart_CI(t *testing.T) {
+func TestAPartEndsWithItsLevelsItsIncidentsAndTheNextPart(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	wants(t, string(pages["en/04-fetch.html"]), ` goal="`, `You have finished Basics`,
@@ -82,7 +82,7 @@ func TestAPartEndsWithItsLevelsItsIncidentsAndTheNextPart_CI(t *testing.T) {
 	}
 }
 
-func TestEachPartsEasiestIncidentComesFirst_CI(t *testing.T) {
+func TestEachPartsEasiestIncidentComesFirst(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	rank := map[string]int{"Easy": 1, "Medium": 2, "Hard": 3}
 	label := regexp.MustCompile(`</svg> (Easy|Medium|Hard)<`)
@@ -102,7 +102,7 @@ func TestEachPartsEasiestIncidentComesFirst_CI(t *testing.T) {
 }
 
 // The header lists few pages, so the others need a link where a reader would want them.
-func TestEveryPageIsLinkedBesidesPreviousAndNext_CI(t *testing.T) {
+func TestEveryPageIsLinkedBesidesPreviousAndNext(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	turn := regexp.MustCompile(`(?s)<nav class="turn".*?</nav>`)
@@ -128,7 +128,7 @@ func TestEveryPageIsLinkedBesidesPreviousAndNext_CI(t *testing.T) {
 	}
 }
 
-func TestAMistakeInTheRouteIsReported_CI(t *testing.T) {
+func TestAMistakeInTheRouteIsReported(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a part without lessons", in(pageList, `"lesson"`, `"lesson", {"part": "basics"}`), pageList,
@@ -144,7 +144,7 @@ func TestAMistakeInTheRouteIsReported_CI(t *testing.T) {
 	})
 }
 
-func TestATermOfTheFirstPartIsLinkedWhereItIsFirstUsed_CI(t *testing.T) {
+func TestATermOfTheFirstPartIsLinkedWhereItIsFirstUsed(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for text, complaint := range map[string]string{
 		"A [batch](term:batch) is sent. Batches are stored.":          "",

@@ -9,7 +9,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func TestTheReferenceShowsTheEnginesTables_CI(t *testing.T) {
+func TestTheReferenceShowsTheEnginesTables(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	pages := renderSite(t)
 	for file, wants := range map[string][]string{
@@ -26,7 +26,7 @@ func TestTheReferenceShowsTheEnginesTables_CI(t *testing.T) {
 	}
 }
 
-func TestTheReferenceMustMatchTheEngine_CI(t *testing.T) {
+func TestTheReferenceMustMatchTheEngine(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, c := range []struct{ kinds, old, new, want string }{
 		{"settings", `"fsync"`, `"sync"`, `the engine has the setting "fsync": describe it here`},

@@ -8,7 +8,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func TestEverySearchResultLeadsToAPlace_CI(t *testing.T) {
+func TestEverySearchResultLeadsToAPlace(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	indexes, err := repoSources(t).SearchIndexes(testAssets)
 	if err != nil {
@@ -33,7 +33,7 @@ func TestEverySearchResultLeadsToAPlace_CI(t *testing.T) {
 	}
 }
 
-func TestAPageCarriesTheDefinitionsOfItsTermsOnce_CI(t *testing.T) {
+func TestAPageCarriesTheDefinitionsOfItsTermsOnce(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	html := string(renderSite(t)["en/09-partitions.html"])
 	prose, _, _ := strings.Cut(html, `<template id="terms">`)

@@ -7,7 +7,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func TestASliderListsItsNotesWithoutScripts_CI(t *testing.T) {
+func TestASliderListsItsNotesWithoutScripts(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const (
 		guide = `{"tea": {"script": [], "steps": [{"run": ["send tea"]}], "timeline": true,

@@ -6,7 +6,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func TestMarksThatWouldBeShownAsTypedAreRefused_CI(t *testing.T) {
+func TestMarksThatWouldBeShownAsTypedAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const value = "recovery:torn-tail.kept.keptBytes"
 	says := func(mark string) string { return `stray "` + mark + `"` }

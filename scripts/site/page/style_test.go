@@ -109,7 +109,7 @@ func TestGradientsThatBlendAreTold(t *testing.T) {
 	}
 }
 
-func TestTheBrowserBarHasThePapersColour_CI(t *testing.T) {
+func TestTheBrowserBarHasThePapersColour(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	light, dark := paperColours(t)
 	page := string(renderSite(t)["index.html"])

@@ -8,7 +8,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func TestBytesThatAreNoTextAreRefused_CI(t *testing.T) {
+func TestBytesThatAreNoTextAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	crlf := func(name string) func(*testing.T, fstest.MapFS) {
 		return func(_ *testing.T, s fstest.MapFS) {

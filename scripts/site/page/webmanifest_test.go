@@ -14,8 +14,8 @@ func TestTheManifestHasTheColoursOfThePages(t *testing.T) {
 	}
 }
 
-// TestOnlyASiteThatCanBeSavedSaysSo_CI: pages of a disk have no manifest and no button.
-func TestOnlyASiteThatCanBeSavedSaysSo_CI(t *testing.T) {
+// TestOnlyASiteThatCanBeSavedSaysSo: pages of a disk have no manifest and no button.
+func TestOnlyASiteThatCanBeSavedSaysSo(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	saved := testAssets
 	saved.Installable = true

@@ -8,7 +8,7 @@ import (
 	"kaenlog/scripts/site/content/source"
 )
 
-func TestQuestionsWithoutTheirAnswerAreRefused_CI(t *testing.T) {
+func TestQuestionsWithoutTheirAnswerAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a quiz without an id", both("lesson", ":::quiz survives", ":::quiz"), thLesson, ":::quiz",
@@ -59,7 +59,7 @@ func TestQuestionsWithoutTheirAnswerAreRefused_CI(t *testing.T) {
 	})
 }
 
-func TestWrongValuesAreRefused_CI(t *testing.T) {
+func TestWrongValuesAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	value := func(path string) func(*testing.T, fstest.MapFS) {
 		return beforeIt(playground, "Here: {{"+path+"}}.")
@@ -86,7 +86,7 @@ func TestWrongValuesAreRefused_CI(t *testing.T) {
 	})
 }
 
-func TestSourcesAndTermsThatDoNotHoldAreRefused_CI(t *testing.T) {
+func TestSourcesAndTermsThatDoNotHoldAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkFaults(t, []faultCase{
 		{"a source that is not there", both("lesson", "[^cut]", "[^cat]"), thLesson, "[^cat]",
@@ -131,7 +131,7 @@ func TestSourcesAndTermsThatDoNotHoldAreRefused_CI(t *testing.T) {
 	})
 }
 
-func TestSpellingsTheGlossarySpeaksAgainstAreRefused_CI(t *testing.T) {
+func TestSpellingsTheGlossarySpeaksAgainstAreRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const says = `"batchlet": the glossary says "batch"`
 	word := func(name, old string) func(*testing.T, fstest.MapFS) {

@@ -22,7 +22,7 @@ function download(name) {
   try {
     return readFileSync(join(dist, "downloads", name));
   } catch {
-    throw new Error(`no downloads/${name} in ${dist}: make dist`);
+    throw new Error(`no downloads/${name} in ${dist}: build it with TEST_TIER=ci`);
   }
 }
 

@@ -1,12 +1,12 @@
-// Where the built site is: DIST, or dist/ beside site/.
+// Where the built site is: DIST, or the folder that `make test` writes.
 
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const beside = fileURLToPath(new URL("../../../dist", import.meta.url));
+const testSite = fileURLToPath(new URL("../../../.build/test-site", import.meta.url));
 
-export const dist = process.env.DIST ? resolve(process.env.DIST) : beside;
+export const dist = process.env.DIST ? resolve(process.env.DIST) : testSite;
 
 /**
  * A golden file of the build.

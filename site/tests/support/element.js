@@ -26,7 +26,7 @@ export function fileOf(begin, end) {
   const names = readdirSync(folder).filter((name) => name.startsWith(begin) && name.endsWith(end)
     && /^(\.[0-9a-z]+)?$/i.test(name.slice(begin.length, name.length - end.length)));
   if (names.length !== 1 || !names[0]) {
-    throw new Error(`${folder} has ${names.length} files ${begin}.HASH${end}: make build`);
+    throw new Error(`${folder} has ${names.length} files ${begin}.HASH${end}: build it again`);
   }
   return names[0];
 }

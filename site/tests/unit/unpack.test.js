@@ -1,12 +1,18 @@
 // The LZMA decoder, against the xz tool's output and the build's own.
 
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 
 import { LzmaDecoder } from "../../runtime/lzma.js";
 import { Unpacker, unpack } from "../../runtime/unpack.js";
+import { dist } from "../support/dist.js";
 import { bytesOf, fileOf } from "../support/element.js";
 import { programBytes } from "../support/host.js";
+import { makeFolder } from "../support/pack.js";
+import { ciTest, isFull } from "../support/tier.js";
 
 const TEXT = Array.from({ length: 12 }, (_, i) => `offset ${i * i} ข้าวซอย;`).join("");
 /** TEXT as liblzma encodes it, with its size in the header and no end marker. */
@@ -30,9 +36,24 @@ test("a file that is truncated, extended or changed is refused", () => {
   }
 });
 
-test("the engine that browsers download unpacks to the package's plain module", async () => {
-  const bytes = bytesOf(fileOf("klog.lzma", ".wasm"));
+const importBuilt = (name) => import(pathToFileURL(join(dist, name)).href);
+
+const compressedEngine = async () =>
+  Buffer.from((await importBuilt("embed/klog-packed.mjs")).packed, "base64");
+
+test("the compressed engine unpacks to the package's plain module", async () => {
+  const bytes = await compressedEngine();
   const unpacker = new Unpacker();
   await unpacker.advance(bytes.subarray(0, 200_001));
   assert.ok(programBytes().equals(await unpacker.finish(bytes)));
+  // Pages fetch the same bytes. Below the full tier, they get the plain module.
+  assert.ok(bytesOf(fileOf("klog.lzma", ".wasm")).equals(isFull ? bytes : programBytes()));
+});
+
+ciTest("Node runs the engine from a compressed file", async () => {
+  const file = join(makeFolder(), "klog.lzma.wasm");
+  writeFileSync(file, await compressedEngine());
+  const { loadKlog } = await importBuilt("klog.mjs");
+  const klog = await loadKlog({ worker: false, wasm: pathToFileURL(file) });
+  assert.equal((await klog.recoveryDemo()).golden, true);
 });

@@ -138,7 +138,7 @@ func equal(t *testing.T, what string, got, want any) {
 	}
 }
 
-func TestOneFileAgreesWithDumpAndRecover_CI(t *testing.T) {
+func TestOneFileAgreesWithDumpAndRecover(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	healthy := log(250, 1)
 	for story, c := range map[string]struct {
@@ -343,7 +343,7 @@ func generated(count, nth int64, reads *int) inspector.File {
 	}}
 }
 
-func TestAllocationDoesNotGrowWithTheFile_CI(t *testing.T) {
+func TestAllocationDoesNotGrowWithTheFile(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	allocated := func(count int64) (uint64, report) {
 		var before, after runtime.MemStats

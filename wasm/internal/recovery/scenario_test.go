@@ -25,7 +25,7 @@ func TestAgreesWithAScenarioOnASampleOfEachDemo(t *testing.T) {
 	compareEveryByte(t, demoSegment(t, "recovery", "produce/"+firstLog), 3*stride)
 }
 
-func TestAgreesWithAScenarioOnEveryCutAndFlip_CI(t *testing.T) {
+func TestAgreesWithAScenarioOnEveryCutAndFlip(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	compareEveryByte(t, produceSegment(t), 1)
 	compareEveryByte(t, demoSegment(t, "dedup", "idem/"+firstLog, "resend"), 5)

@@ -30,7 +30,7 @@ func TestOnlyAnAcksOtherThan0HasAResponse(t *testing.T) {
 	}
 }
 
-func TestTheLargestRequestHasAResponseThatCanBeRead_CI(t *testing.T) {
+func TestTheLargestRequestHasAResponseThatCanBeRead(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	indexes := make([]int32, wire.MaxElements) // one too many, because the topic counts too
 	for i := range indexes {

@@ -99,7 +99,7 @@ func randomGroupHistory(seed uint64) string {
 		"expect --group g group-state=Stable members=x,y,z lag=0 skipped="
 }
 
-func TestAGroupRecoversAndSkipsNothing_CI(t *testing.T) {
+func TestAGroupRecoversAndSkipsNothing(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for seed := range uint64(8) {
 		script := randomGroupHistory(seed)

@@ -70,7 +70,7 @@ func TestConsumerProtocolLeaves(t *testing.T) {
 	})
 }
 
-func TestConsumerProtocolWithABusyMember_CI(t *testing.T) {
+func TestConsumerProtocolWithABusyMember(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	scripts := map[string]string{}
 	for _, style := range []string{"--auto-commit", "--commit after"} {

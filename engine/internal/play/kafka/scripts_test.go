@@ -45,7 +45,7 @@ func readScript(t *testing.T, path string) string {
 }
 
 // Each script checks itself with its expect lines.
-func TestKafkaModeScripts_CI(t *testing.T) {
+func TestKafkaModeScripts(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	paths, _ := filepath.Glob("testdata/*.klog")
 	if paths == nil {

@@ -209,7 +209,7 @@ func TestSenderOutcomes(t *testing.T) {
 	}
 }
 
-func TestSenderCallsBackOnceWhateverHappens_CI(t *testing.T) {
+func TestSenderCallsBackOnceWhateverHappens(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	settings := []string{"acks=1", "retries=2", "max.in.flight.requests.per.connection=1",
 		"batch.size=100 buffer.memory=400 max.block.ms=300", "linger.ms=0 retry.backoff.ms=0", ""}

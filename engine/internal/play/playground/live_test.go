@@ -47,7 +47,7 @@ func needsWholeAnswer(press, before, after string) bool {
 	return false
 }
 
-func TestARunEqualsTheReplayOfItsScript_CI(t *testing.T) {
+func TestARunEqualsTheReplayOfItsScript(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	starts := []string{shop, shop + "wait 3s\n", three, "config mode=kafka min.insync.replicas=2\n",
 		three + "config segment.bytes=400 retention.ms=5s\nload 2/s --keys 3\nproducer b\n"}

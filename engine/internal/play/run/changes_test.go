@@ -53,7 +53,7 @@ func (b reportedBroker) apply(files map[string][]reportedBatch) {
 	}
 }
 
-func TestTheStepsAddUpToEachBrokersLog_CI(t *testing.T) {
+func TestTheStepsAddUpToEachBrokersLog(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	histories := rapid.Custom(func(t *rapid.T) string {
 		return runClusterHistory(t, "epoch").script()

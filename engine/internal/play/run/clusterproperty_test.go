@@ -359,7 +359,7 @@ func (h *clusterHistory) script() string { return strings.Join(h.lines, "\n") }
 //   - once: an idempotent batch is committed at most once, and only in its own partition.
 //   - convergence: always, healed brokers catch up and rejoin the ISR.
 //   - model: always, and in the other kinds of history too: see probe.
-func TestRandomClustersKeepTheInvariants_CI(t *testing.T) {
+func TestRandomClustersKeepTheInvariants(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	rapid.Check(t, func(t *rapid.T) {
 		if h := runClusterHistory(t, "epoch"); h.fault != "" {
@@ -368,7 +368,7 @@ func TestRandomClustersKeepTheInvariants_CI(t *testing.T) {
 	})
 }
 
-func TestRandomClustersLoseRecordsUnderTheOldTruncationRule_CI(t *testing.T) {
+func TestRandomClustersLoseRecordsUnderTheOldTruncationRule(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	histories := rapid.Custom(func(t *rapid.T) *clusterHistory {
 		return runClusterHistory(t, "high-watermark")

@@ -79,12 +79,12 @@ func recoversWithOneOwner(s *trial, h faultHistory) error {
 	return cmp.Or(overlap, err)
 }
 
-func TestConsumerProtocolRecoversWithOneOwner_CI(t *testing.T) {
+func TestConsumerProtocolRecoversWithOneOwner(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(recoversWithOneOwner).check(t, 60, (*faultWriter).churn)
 }
 
-func TestConsumerProtocolSurvivesBrokerFaults_CI(t *testing.T) {
+func TestConsumerProtocolSurvivesBrokerFaults(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(recoversWithOneOwner).check(t, 40, func(w *faultWriter) faultHistory {
 		h := w.hosted(3)
@@ -100,7 +100,7 @@ func (w *faultWriter) anyConsumerProtocol() faultHistory {
 	return w.withConsumerProtocol(w.recklessWithGroups())
 }
 
-func TestConsumerProtocolMatchesTheModelAfterEachLine_CI(t *testing.T) {
+func TestConsumerProtocolMatchesTheModelAfterEachLine(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(modelMatchesAfterEachLine).check(t, 30, func(w *faultWriter) faultHistory {
 		h := w.anyConsumerProtocol()
@@ -109,12 +109,12 @@ func TestConsumerProtocolMatchesTheModelAfterEachLine_CI(t *testing.T) {
 	})
 }
 
-func TestConsumerProtocolIsTheSameWhenWatched_CI(t *testing.T) {
+func TestConsumerProtocolIsTheSameWhenWatched(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(isTheSameWhenWatched).check(t, 10, (*faultWriter).anyConsumerProtocol)
 }
 
-func TestConsumerProtocolIsToldWithoutClassicTerms_CI(t *testing.T) {
+func TestConsumerProtocolIsToldWithoutClassicTerms(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for seed := range 8 {
 		h := newFaultWriter(seed).anyConsumerProtocol()
@@ -159,7 +159,7 @@ var moveClaims = []headlineClaim{
 	}),
 }
 
-func TestConsumerProtocolHeadlinesFollowFromWhatHappened_CI(t *testing.T) {
+func TestConsumerProtocolHeadlinesFollowFromWhatHappened(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	seen := map[string]bool{}
 	for seed := range 24 {

@@ -21,7 +21,7 @@ func TestEvidenceAgreesWithExpectHoweverWaitsAreSplit(t *testing.T) {
 	checkRandomEvidence(t, 0, 3)
 }
 
-func TestEvidenceAgreesWithExpectHoweverWaitsAreSplit_CI(t *testing.T) {
+func TestEvidenceAgreesWithExpectHoweverWaitsAreSplitWithMoreSeeds(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkRandomEvidence(t, 3, 30)
 }

@@ -8,7 +8,7 @@ import (
 	"kaenlog/scripts/check/testtier"
 )
 
-func TestTheOutputLimitStopsACommandWhileItRuns_CI(t *testing.T) {
+func TestTheOutputLimitStopsACommandWhileItRuns(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const stuck = " replica.lag.time.max.ms=365d; producer p --transactional; txn begin; send tea; " +
 		"replicate; isolate B; txn commit; "

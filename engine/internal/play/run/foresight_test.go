@@ -47,7 +47,7 @@ func TestLaterWaitsThatCannotFitAreRefusedEarly(t *testing.T) {
 	}
 }
 
-func TestWaitsThatFitAreNotRefused_CI(t *testing.T) {
+func TestWaitsThatFitAreNotRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const eager = "consumer ann --group cooks heartbeat.interval.ms=50 "
 	hour, hours := strings.Repeat("wait 5m\n", 12), strings.Repeat("wait 5m\n", 60)

@@ -251,7 +251,7 @@ func runGroupHistory(t *rapid.T, counts map[string]int) *groupHistory {
 //     processed, and in the end every record.
 //   - settled: once the faults end, every running member is in the current generation, and each
 //     partition has one owner. After a static member's restart it may have none, as in Kafka.
-func TestRandomGroupsKeepTheInvariants_CI(t *testing.T) {
+func TestRandomGroupsKeepTheInvariants(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	counts := map[string]int{}
 	rapid.Check(t, func(t *rapid.T) {

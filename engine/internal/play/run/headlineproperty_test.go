@@ -16,7 +16,7 @@ import (
 // These tests play random histories, and check the headline after every line and every second.
 // headlineclaims_test.go has what each sentence claims.
 
-func TestHeadlinesFollowFromWhatHappened_CI(t *testing.T) {
+func TestHeadlinesFollowFromWhatHappened(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	seeds := 300
 	if !testtier.Includes(testtier.Full) {

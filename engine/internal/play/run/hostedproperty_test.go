@@ -111,7 +111,7 @@ func TestHostedGroupsRecoverAndSkipNothing(t *testing.T) {
 	property(groupsRecover).check(t, 4, func(w *faultWriter) faultHistory { return w.hosted(3) })
 }
 
-func TestHostedGroupsRecoverAndSkipNothing_CI(t *testing.T) {
+func TestHostedGroupsRecoverAndSkipNothingInMoreHistories(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(groupsRecover).check(t, 200, func(w *faultWriter) faultHistory { return w.hosted(3) })
 }
@@ -146,12 +146,12 @@ func keepsCommits(s *trial, h faultHistory) error {
 	return loss
 }
 
-func TestThreeOffsetsReplicasKeepAcknowledgedCommits_CI(t *testing.T) {
+func TestThreeOffsetsReplicasKeepAcknowledgedCommits(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(keepsCommits).check(t, 100, func(w *faultWriter) faultHistory { return w.hosted(3) })
 }
 
-func TestOneOffsetsReplicaCanLoseAcknowledgedCommits_CI(t *testing.T) {
+func TestOneOffsetsReplicaCanLoseAcknowledgedCommits(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for seed := range 200 {
 		_, err := property(keepsCommits).try(newFaultWriter(seed).hosted(1))
@@ -162,12 +162,12 @@ func TestOneOffsetsReplicaCanLoseAcknowledgedCommits_CI(t *testing.T) {
 	t.Error("no history loses a commit")
 }
 
-func TestTheModelMatchesHostedGroupsAfterEachLine_CI(t *testing.T) {
+func TestTheModelMatchesHostedGroupsAfterEachLine(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(modelMatchesAfterEachLine).check(t, 40, (*faultWriter).recklessWithGroups)
 }
 
-func TestHostedGroupsAreTheSameWhenWatchedWithTheirWaitsSplit_CI(t *testing.T) {
+func TestHostedGroupsAreTheSameWhenWatchedWithTheirWaitsSplit(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(isTheSameWhenWatched).check(t, 15, (*faultWriter).recklessWithGroups)
 }

@@ -159,14 +159,14 @@ func losesNothing(s *trial, h faultHistory) error {
 	return nil
 }
 
-func TestKafkaModeLosesNothingAcknowledged_CI(t *testing.T) {
+func TestKafkaModeLosesNothingAcknowledged(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(losesNothing).check(t, 300,
 		func(w *faultWriter) faultHistory { return w.survivable("", "") })
 }
 
 // A partition takes any sequence from a producer that it does not know, hence the first batch.
-func TestKafkaModeKeepsOrderWithoutDuplicatesAfterTheFirstBatch_CI(t *testing.T) {
+func TestKafkaModeKeepsOrderWithoutDuplicatesAfterTheFirstBatch(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(func(s *trial, h faultHistory) error {
 		return cmp.Or(s.play(h), s.run("expect duplicated= reordered="))
@@ -191,7 +191,7 @@ func TestKafkaModeLosesRecordsWithWeakerSettings(t *testing.T) {
 	}
 }
 
-func TestKafkaModesModelMatchesTheDisksAfterEachLine_CI(t *testing.T) {
+func TestKafkaModesModelMatchesTheDisksAfterEachLine(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(modelMatchesAfterEachLine).check(t, 40, (*faultWriter).reckless)
 }
@@ -222,7 +222,7 @@ func eventsOf(s *Session) *[]event.Event {
 	return &all
 }
 
-func TestKafkaModeIsTheSameWhenWatchedWithItsWaitsSplit_CI(t *testing.T) {
+func TestKafkaModeIsTheSameWhenWatchedWithItsWaitsSplit(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	property(isTheSameWhenWatched).check(t, 20, (*faultWriter).reckless)
 }

@@ -82,7 +82,7 @@ func (w *scriptWriter) anyKafkaLine(s *Session) string {
 }
 
 // A command either runs or is refused beforehand, and the echo is a script with the same output.
-func TestAnyCommandOfKafkaModeRunsOrIsRefused_CI(t *testing.T) {
+func TestAnyCommandOfKafkaModeRunsOrIsRefused(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	scripts := uint64(400)
 	if !testtier.Includes(testtier.Full) {

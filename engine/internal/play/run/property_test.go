@@ -265,7 +265,7 @@ type fetched struct {
 //     snapshots, one segment or no restart; otherwise a forgotten producer may begin again at 0.
 //  5. Always: a replay gives the same transcript, JSON and files.
 //  6. Always, after a restart that truncates: klog verify passes the export.
-func TestRandomScenariosKeepTheInvariants_CI(t *testing.T) {
+func TestRandomScenariosKeepTheInvariants(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	rapid.Check(t, func(t *rapid.T) {
 		h := randomHistory(t)

@@ -15,7 +15,7 @@ import (
 )
 
 // The replay begins after the run has ended, so it also fails if an event changes later.
-func TestEventsAloneTellTheSameStory_CI(t *testing.T) {
+func TestEventsAloneTellTheSameStory(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	files, _ := filepath.Glob("../../../../site/content/scenarios/*.klog")
 	if len(files) == 0 {

@@ -276,7 +276,7 @@ func (want *truth) check(state storytest.State) error {
 	return checkStandings(state)
 }
 
-func TestTheStoryOfEachCourseScenarioAddsUpToTheFiles_CI(t *testing.T) {
+func TestTheStoryOfEachCourseScenarioAddsUpToTheFiles(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	names, _ := filepath.Glob("../../../../site/content/scenarios/*.klog")
 	if len(names) == 0 {

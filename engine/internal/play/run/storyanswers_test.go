@@ -32,7 +32,7 @@ func finalState(t *testing.T, script string) (events []storytest.Event, state st
 	return slices.Concat(story.Steps...), state
 }
 
-func TestACommandIsImpossibleExactlyIfItFails_CI(t *testing.T) {
+func TestACommandIsImpossibleExactlyIfItFails(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	names := []string{"config", "expect", "show", "describe", "logs"}
 	for _, script := range []string{"", "send tea; crash; tear 1; restart --no-truncate",

@@ -38,7 +38,7 @@ func expected(s *Session, name string) (string, bool) {
 	return text, err == nil && why == unknown{}
 }
 
-func TestTotalsAndSamplesAgreeWithExpect_CI(t *testing.T) {
+func TestTotalsAndSamplesAgreeWithExpect(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const names = "acknowledged failed acknowledged-lost duplicated lag slowest-ack"
 	seeds, harmed := uint64(150), map[string]bool{}

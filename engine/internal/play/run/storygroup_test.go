@@ -89,7 +89,7 @@ func (w *scriptWriter) nextInGroup(s *Session) string {
 	return w.next(s)
 }
 
-func TestTheStoriesOfRandomGroupsAddUpToTheEngine_CI(t *testing.T) {
+func TestTheStoriesOfRandomGroupsAddUpToTheEngine(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	scripts := uint64(90)
 	if !testtier.Includes(testtier.Full) {

@@ -44,7 +44,7 @@ func scriptsIn(t *testing.T, dir string) map[string][]byte {
 	return scripts
 }
 
-func TestKafkaModeStoriesAgreeWithTheCluster_CI(t *testing.T) {
+func TestKafkaModeStoriesAgreeWithTheCluster(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, script := range scriptsIn(t, "testdata/told") {
 		checkKafkaStory(t, strings.Split(string(script), "\n"))

@@ -96,7 +96,7 @@ func (w *scriptWriter) next(s *Session) (line string) {
 	return w.next(s)
 }
 
-func TestTheStoriesOfRandomScriptsAddUpToTheFiles_CI(t *testing.T) {
+func TestTheStoriesOfRandomScriptsAddUpToTheFiles(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const groups = 4
 	scripts := uint64(1000)

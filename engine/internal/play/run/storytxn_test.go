@@ -118,7 +118,7 @@ func (w *scriptWriter) nextInTransaction(s *Session) string {
 	return w.next(s)
 }
 
-func TestTheStoriesOfRandomTransactionsAddUpToTheEngine_CI(t *testing.T) {
+func TestTheStoriesOfRandomTransactionsAddUpToTheEngine(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	scripts := uint64(50)
 	if !testtier.Includes(testtier.Full) {

@@ -352,7 +352,7 @@ func runTxnHistory(t *rapid.T, version int, delays bool, counts map[string]int) 
 //     left.
 //   - once: no record is read twice, unless retention has made a replica forget its producers.
 //   - hanging: once the faults end and the timeouts pass, every log is stable up to its end.
-func TestRandomTransactionsKeepTheInvariants_CI(t *testing.T) {
+func TestRandomTransactionsKeepTheInvariants(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	counts := map[string]int{}
 	rapid.Check(t, func(t *rapid.T) {
@@ -374,7 +374,7 @@ func TestRandomTransactionsKeepTheInvariants_CI(t *testing.T) {
 	}
 }
 
-func TestRandomDelaysTearATransactionUnderVersion1_CI(t *testing.T) {
+func TestRandomDelaysTearATransactionUnderVersion1(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	histories := rapid.Custom(func(t *rapid.T) *txnHistory {
 		return runTxnHistory(t, 1, true, map[string]int{})

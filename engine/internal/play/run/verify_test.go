@@ -31,7 +31,7 @@ func verify(t interface{ Fatal(...any) }, script string) cli.Result {
 	return cli.Run([]string{"verify", "out"}, env)
 }
 
-func TestVerifyPassesAnExportUnlessItIsDamaged_CI(t *testing.T) {
+func TestVerifyPassesAnExportUnlessItIsDamaged(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	big := "send " + strings.Repeat("x", 5000) + "\n" + strings.Repeat("resend\n", 40)
 	scripts := []string{"", "send a\ncrash", "config fsync=off\nsend a", big + "roll\n" + big,

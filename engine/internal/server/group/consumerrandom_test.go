@@ -12,7 +12,7 @@ import (
 
 func TestRandomConsumersNeverShareAPartition(t *testing.T) { playRandomConsumers(t, 0, 30) }
 
-func TestManyRandomConsumersNeverShareAPartition_CI(t *testing.T) {
+func TestManyRandomConsumersNeverShareAPartition(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	playRandomConsumers(t, 30, 500)
 }

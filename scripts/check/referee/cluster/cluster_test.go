@@ -108,7 +108,7 @@ func readScripts(t *testing.T) (scripts []script) {
 	return append(scripts, foundScripts(t)...)
 }
 
-func TestScriptsHoldOnKafkaAndOnOurEngine_CI(t *testing.T) {
+func TestScriptsHoldOnKafkaAndOnOurEngine(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	scripts := readScripts(t)
 	slices.SortStableFunc(scripts, func(a, b script) int { return cmp.Compare(a.turn, b.turn) })
@@ -134,7 +134,7 @@ func checkScript(t *testing.T, s script, kafka *servers) {
 	compareWithKafka(t, s, p, kafka)
 }
 
-func TestEveryRecordingHasAScript_CI(t *testing.T) {
+func TestEveryRecordingHasAScript(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	scripts := append(readScripts(t), incidentScripts(t)...)
 	for _, pattern := range []string{"*.txt", "course/*.txt"} {

@@ -143,7 +143,7 @@ func TestCommitsWithAToleranceAreComparedByTheirProgress(t *testing.T) {
 	}
 }
 
-func TestRandomGroupsArePlayableAndHaveEveryChange_CI(t *testing.T) {
+func TestRandomGroupsArePlayableAndHaveEveryChange(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	all := ""
 	for seed := uint64(1); seed <= 20; seed++ {

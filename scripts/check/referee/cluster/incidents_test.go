@@ -40,7 +40,7 @@ func incidentScripts(t *testing.T) (scripts []script) {
 }
 
 // Each set of broker settings has its share of the clusters, so that none starts while others play.
-func TestIncidentsHoldOnKafkaAndOnOurEngine_CI(t *testing.T) {
+func TestIncidentsHoldOnKafkaAndOnOurEngine(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	scripts := incidentScripts(t)
 	bySettings := map[string][]script{}
@@ -71,7 +71,7 @@ func checkInRealTime(t *testing.T, s script, kafka *servers) {
 	compareWithKafka(t, s, p, kafka)
 }
 
-func TestTheManualHasKafkasFiguresForTheIncidents_CI(t *testing.T) {
+func TestTheManualHasKafkasFiguresForTheIncidents(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	table := doctable.Table{{"incident and goal", "choice", "solved", "ours", "Kafka", "attempts"}}
 	for _, in := range courseIncidents(t) {

@@ -160,7 +160,7 @@ func ourWarnings(t *testing.T, s script) (all []warning) {
 	return all
 }
 
-func TestOurClientsWarnAsJavaDoes_CI(t *testing.T) {
+func TestOurClientsWarnAsJavaDoes(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	incidents := incidentScripts(t)
 	for _, s := range slices.Concat(incidents, readScripts(t)) {

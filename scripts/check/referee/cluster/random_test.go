@@ -163,7 +163,7 @@ func TestRandomHistoriesHoldOnKafka(t *testing.T) {
 	}
 }
 
-func TestRandomHistoriesArePlayableAndHaveEveryFault_CI(t *testing.T) {
+func TestRandomHistoriesArePlayableAndHaveEveryFault(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	all := ""
 	for seed := uint64(1); seed <= 20; seed++ {

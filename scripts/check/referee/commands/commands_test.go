@@ -60,7 +60,7 @@ func TestEveryLessonWithCommandsIsTested(t *testing.T) {
 	}
 }
 
-func TestCommandsShowWhatTheLessonSays_CI(t *testing.T) {
+func TestCommandsShowWhatTheLessonSays(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	var errs source.Errors
 	programs, _ := program.Load(os.DirFS(repoDir), &errs)

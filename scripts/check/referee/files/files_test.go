@@ -38,7 +38,7 @@ func TestCases(t *testing.T) {
 	}
 }
 
-func TestRecordedSeeds_CI(t *testing.T) {
+func TestRecordedSeeds(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for seed := range uint64(recordedSeeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

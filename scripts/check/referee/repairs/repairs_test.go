@@ -28,7 +28,7 @@ type stopped struct {
 	bin    string
 }
 
-func TestKafkaServesWhatTheManualRepaired_CI(t *testing.T) {
+func TestKafkaServesWhatTheManualRepaired(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	var s stopped
 	if referee.Live() {

@@ -32,7 +32,7 @@ func TestEveryScriptBesidesTheScenarioIsAWhatIf(t *testing.T) {
 	}
 }
 
-func TestWhatIfsPrintTheirGoldenOutput_CI(t *testing.T) {
+func TestWhatIfsPrintTheirGoldenOutput(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const root = "../../../.."
 	update := os.Getenv("UPDATE_GOLDEN") == "1" && os.Getenv("CI") == ""

@@ -42,7 +42,7 @@ func missedGoals(t *testing.T, in *Incident, script string) []*scenario.Error {
 	return missed
 }
 
-func TestKafkaPlaysEveryChoiceThatSolvesAnIncident_CI(t *testing.T) {
+func TestKafkaPlaysEveryChoiceThatSolvesAnIncident(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, in := range courseIncidents(t) {
 		if in.Kafka.Tempting == "" || slices.Contains(in.Kafka.Fixes, in.Kafka.Tempting) {

@@ -109,7 +109,7 @@ var attempts = map[string]map[string]int{
 	},
 }
 
-func TestEachMistakeGetsItsOwnFeedback_CI(t *testing.T) {
+func TestEachMistakeGetsItsOwnFeedback(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	var errs source.Errors
 	presets, _ := Load(os.DirFS("../../../.."), &errs)

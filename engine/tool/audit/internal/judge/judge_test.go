@@ -78,7 +78,7 @@ func TestEachGroup(t *testing.T) {
 	})
 }
 
-func TestCausesQuestionsAndRemedies_CI(t *testing.T) {
+func TestCausesQuestionsAndRemedies(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const librdkafka = "from confluent_kafka import *\n"
 	check(t, 1, map[string]string{
@@ -106,7 +106,7 @@ func TestCausesQuestionsAndRemedies_CI(t *testing.T) {
 	})
 }
 
-func TestTwoFaults_CI(t *testing.T) {
+func TestTwoFaults(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	check(t, 2, map[string]string{
 		careful: "duplicated:careful reordered:careful repeated:careful unavailable:careful",

@@ -88,7 +88,7 @@ func checkPruning(t *testing.T, words string) {
 	}
 }
 
-func TestPruningChangesNoVerdict_CI(t *testing.T) {
+func TestPruningChangesNoVerdict(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	all := []string{spring}
 	if testtier.Includes(testtier.Full) {

@@ -120,7 +120,7 @@ func reasoned(acks string, isIdempotent bool, replicas, minISR int) map[Problem]
 	return want
 }
 
-func TestVerdictsFollowFromKafkasGuarantees_CI(t *testing.T) {
+func TestVerdictsFollowFromKafkasGuarantees(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, acks := range []string{"0", "1", "all"} {
 		for _, isIdempotent := range []bool{false, true} {
@@ -160,7 +160,7 @@ func TestDefaultsAreThoseOfKafkaMode(t *testing.T) {
 	}
 }
 
-func TestOtherSettingsChangeTheVerdict_CI(t *testing.T) {
+func TestOtherSettingsChangeTheVerdict(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	const earliest = " auto.offset.reset=earliest"
 	for words, want := range map[string]map[Problem]int{
@@ -219,7 +219,7 @@ func TestOnlyAFindingThatNeedsItIsFresh(t *testing.T) {
 }
 
 // A history that ended early could miss a loss, or report one that a returning broker would undo.
-func TestEveryHistorySettlesAtTheEndsOfAllRanges_CI(t *testing.T) {
+func TestEveryHistorySettlesAtTheEndsOfAllRanges(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	least, most := "delivery.timeout.ms=2", "min.insync.replicas=9"
 	for name := range ranges {
@@ -249,7 +249,7 @@ func TestASendWithoutRetriesFailsAfterOneFault(t *testing.T) {
 	check(t, careful+plain+"retries=0", 1, map[Problem]int{Failed: 1})
 }
 
-func TestASendFailsOnlyIfTheProducerGivesUpEarly_CI(t *testing.T) {
+func TestASendFailsOnlyIfTheProducerGivesUpEarly(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for words, want := range map[string]int{
 		"":                                         never,
@@ -278,7 +278,7 @@ func TestAnOutageThatTheSearchProlongsIsNoFailedSend(t *testing.T) {
 	}
 }
 
-func TestCarefulFaultsAreWhatASearchFinds_CI(t *testing.T) {
+func TestCarefulFaultsAreWhatASearchFinds(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	want := map[Problem]int{}
 	for _, p := range Problems {

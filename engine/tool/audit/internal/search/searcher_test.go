@@ -53,7 +53,7 @@ func TestAVerdictDependsOnlyOnItsQuery(t *testing.T) {
 		ask("", 1, Lost)))
 }
 
-func TestAVerdictOfTwoFaultsDependsOnlyOnItsQuery_CI(t *testing.T) {
+func TestAVerdictOfTwoFaultsDependsOnlyOnItsQuery(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	checkIndependence(t, slices.Concat(ask("", 1, Problems...), ask(careless, 2, Problems...),
 		ask("", 2, Problems...)))
@@ -156,7 +156,7 @@ func TestOneCollectionFreesAHistory(t *testing.T) {
 	}
 }
 
-func TestMemoryDoesNotGrowWithTheHistories_CI(t *testing.T) {
+func TestMemoryDoesNotGrowWithTheHistories(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	var heaps []uint64
 	measure := func(tasks []string, p Progress) ([]string, error) {

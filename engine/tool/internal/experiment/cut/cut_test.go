@@ -143,7 +143,7 @@ func TestLengthsInPiecesAreThoseInOne(t *testing.T) {
 // not look puts it where no reader comes. Truncated, or cut between two batches, it is found.
 // Where one byte is missing, a zero as each batch of the demo ends in one, the first byte of what
 // is appended, a zero too, makes the torn batch whole, and is missing to the new one.
-func TestABatchBehindEveryCutIsFoundUnlessItStandsBehindGarbage_CI(t *testing.T) {
+func TestABatchBehindEveryCutIsFoundUnlessItStandsBehindGarbage(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	log := logBytes(t)
 	kinds := map[Obstacle]int{}

@@ -78,7 +78,7 @@ func (m *model) serve(b int, step *Step) {
 	m.end += m.sent[b][1] - m.sent[b][0] + 1
 }
 
-func TestRandomStoriesGoAsALittleModelSays_CI(t *testing.T) {
+func TestRandomStoriesGoAsALittleModelSays(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for seed := range int64(300) {
 		r := rand.New(rand.NewSource(seed))

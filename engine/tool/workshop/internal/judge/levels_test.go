@@ -61,7 +61,7 @@ func TestEachStartingProgramNeedsAFaultToFail(t *testing.T) {
 	checkGolden(t, "starts.txt", texts.String())
 }
 
-func TestEachProgramGetsItsVerdict_CI(t *testing.T) {
+func TestEachProgramGetsItsVerdict(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	var texts strings.Builder
 	for _, lv := range level.All() {

@@ -13,7 +13,7 @@ import (
 )
 
 // A mutant that holds needs a line "NAME: why it is right" at the top of its level's file.
-func TestDeletingOrSwappingACallBreaksASolution_CI(t *testing.T) {
+func TestDeletingOrSwappingACallBreaksASolution(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, lv := range level.All() {
 		archive := programsOf(t, lv.Name)

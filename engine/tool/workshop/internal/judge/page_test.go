@@ -167,7 +167,7 @@ func TestThePageGetsTheCommandsReport(t *testing.T) {
 	}
 }
 
-func TestThePageGetsTheCommandsReportInEachSearch_CI(t *testing.T) {
+func TestThePageGetsTheCommandsReportInEachSearch(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	lv := level.Find("dead-letter")
 	for _, file := range programsOf(t, lv.Name).Files {
@@ -275,7 +275,7 @@ func TestAProgramThatFillsTheServicesGetsASmallPicture(t *testing.T) {
 	}
 }
 
-func TestASolutionSurvivesTheFaultsThatBrokeTheStart_CI(t *testing.T) {
+func TestASolutionSurvivesTheFaultsThatBrokeTheStart(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	kindsOf := func(run *pageRun) (kinds []string) {
 		placement, _ := decodePlacement(run.Placement)

@@ -7,7 +7,7 @@ import (
 )
 
 // asInPython has programs that must not be refused, and what they print with their last statement.
-// TestExpectedOutputsArePythons_CI confirms each with python3.
+// TestExpectedOutputsArePythons confirms each with python3.
 var asInPython = map[string]string{
 	// In place.
 	"def drop(s):\n  s -= set([1])\n  s |= set([3])\ns = set([1, 2])\ndrop(s)\nprint(s)": "{2, 3}",

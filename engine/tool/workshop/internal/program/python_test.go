@@ -59,7 +59,7 @@ func outcomeHere(source string) (printed, reported string, stop func() *Error) {
 	return printed, "", nil
 }
 
-func TestExpectedOutputsArePythons_CI(t *testing.T) {
+func TestExpectedOutputsArePythons(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	expected := maps.Clone(asInPython)
 	for arguments, want := range everydayPython {
@@ -76,7 +76,7 @@ func TestExpectedOutputsArePythons_CI(t *testing.T) {
 	}
 }
 
-func TestSnippetsAgreeWithPython3_CI(t *testing.T) {
+func TestSnippetsAgreeWithPython3(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	values := valuesByPlaceholder()
 	var all []string

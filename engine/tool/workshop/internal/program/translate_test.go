@@ -12,7 +12,7 @@ import (
 	"kaenlog/engine/internal/text/narration"
 )
 
-// Each value is what Python prints, as TestExpectedOutputsArePythons_CI confirms.
+// Each value is what Python prints, as TestExpectedOutputsArePythons confirms.
 var everydayPython = map[string]string{
 	"None is None, n is None, n is not None, None is not n":   "True False True True",
 	"1 is True, 0 is False, (n > 1) is True, n is not False":  "False False True True",
