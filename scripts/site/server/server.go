@@ -61,7 +61,7 @@ func folderHandler(dir string) http.Handler {
 		root, err := os.OpenRoot(dir)
 		if err != nil {
 			answer(w, http.StatusServiceUnavailable,
-				"503: ยังไม่มีเว็บที่ build แล้ว · the site is not built: run make build")
+				"503: ยังไม่มีเว็บที่ build แล้ว · the site is not built: run make serve again")
 			return
 		}
 		defer root.Close()
