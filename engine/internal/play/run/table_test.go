@@ -5,6 +5,7 @@ import (
 	goparser "go/parser"
 	"go/token"
 	"go/types"
+	"io/fs"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -42,6 +43,24 @@ func TestEachModeRunsExactlyTheCommandsThatItParses(t *testing.T) {
 	}
 }
 
+// engineFiles returns the path of every Go file of the engine.
+func engineFiles(t *testing.T) (names []string) {
+	t.Helper()
+	err := filepath.WalkDir("../../..", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && d.Name() == "testdata" {
+			return fs.SkipDir
+		}
+		if filepath.Ext(name) == ".go" {
+			names = append(names, name)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return names
+}
+
 func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 	placeholders := func(e ast.Expr) (found []string) {
 		ast.Inspect(e, func(n ast.Node) bool {
@@ -54,12 +73,8 @@ func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 		return found
 	}
 	checked := 0
-	play, _ := filepath.Glob("../*/*.go")
-	views, _ := filepath.Glob("../../view/*/*.go")
-	syntax, _ := filepath.Glob("../../syntax/*.go")
-	facade, _ := filepath.Glob("../../../scenario/*.go")
 	isMessage := regexp.MustCompile(`^(message|narration\.Message)$`).MatchString
-	for _, name := range slices.Concat(play, syntax, views, facade) {
+	for _, name := range engineFiles(t) {
 		files := token.NewFileSet()
 		file, err := goparser.ParseFile(files, name, nil, 0)
 		if err != nil {
@@ -72,7 +87,7 @@ func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 				english := placeholders(texts[0])
 				thai := placeholders(texts[1])
 				// In some of these sentences, Thai repeats a name where English has a pronoun.
-				if filepath.ToSlash(name) == "../../view/report/shared.go" {
+				if strings.HasSuffix(filepath.ToSlash(name), "/view/report/shared.go") {
 					english = slices.Compact(english)
 					thai = slices.Compact(thai)
 				}
