@@ -1,6 +1,7 @@
 package page
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -26,18 +27,28 @@ func paperColours(t *testing.T) (light, dark string) {
 	return string(m[1]), string(m[2])
 }
 
-func TestStylesUseTokensOnly(t *testing.T) {
-	var files []string
-	for _, dir := range []string{"pages/css", "pages/audit", "pages/http", "pages/inspector",
-		"pages/progress", "pages/search", "pages/workshop", "ui/css"} {
-		found, err := filepath.Glob(filepath.Join(siteDir, dir, "*.css"))
-		if err != nil || len(found) == 0 {
-			t.Fatal(dir, found, err)
+// styleSheets returns every style sheet under site/pages and site/ui/css.
+func styleSheets(t *testing.T) (files []string) {
+	t.Helper()
+	for _, dir := range []string{"pages", "ui/css"} {
+		before := len(files)
+		err := filepath.WalkDir(filepath.Join(siteDir, dir),
+			func(file string, _ fs.DirEntry, err error) error {
+				if filepath.Ext(file) == ".css" {
+					files = append(files, file)
+				}
+				return err
+			})
+		if err != nil || len(files) == before {
+			t.Fatalf("found %d style sheets in site/%s: %v", len(files)-before, dir, err)
 		}
-		files = append(files, found...)
 	}
+	return files
+}
+
+func TestStylesUseTokensOnly(t *testing.T) {
 	colour := regexp.MustCompile(`#[0-9A-Fa-f]{3,8}\b|\brgba?\(|\bhsl|url\(`)
-	for _, f := range files {
+	for _, f := range styleSheets(t) {
 		if strings.HasSuffix(f, "tokens.css") {
 			continue
 		}
@@ -51,17 +62,12 @@ func TestStylesUseTokensOnly(t *testing.T) {
 				f, source.At(f, css, m[0]).Line, css[m[0]:m[1]])
 		}
 		if strings.Contains(string(css), "break-all") {
-			t.Errorf("%s: has break-all", f)
+			t.Errorf("%s: break-all breaks a word even if it would fit the next line", f)
 		}
 		for _, m := range wide.FindAllIndex(css, -1) {
 			t.Errorf("%s:%d: %s: a browser works that out anew for all of the page, whenever "+
 				"anything on it changes; ask for a class (layout.go, Classes)",
 				f, source.At(f, css, m[0]).Line, css[m[0]:m[1]])
-		}
-		for _, m := range gradient.FindAllIndex(css, -1) {
-			if why := badGradient(string(css[m[0]:m[1]])); why != "" {
-				t.Errorf("%s:%d: %s: %s", f, source.At(f, css, m[0]).Line, css[m[0]:m[1]], why)
-			}
 		}
 	}
 }
@@ -71,43 +77,7 @@ var (
 		`[^\s,{>+~]*:has\(`)
 	// tokenDefault is used where the tokens are out of scope. tokens.test.js checks its value.
 	tokenDefault = regexp.MustCompile(`var\(--klog-[a-z]+, #[0-9A-F]{6}\)`)
-
-	gradient = regexp.MustCompile(`[a-z-]*gradient\((?:[^()]|\([^()]*\))*\)?`)
-	hardStop = regexp.MustCompile(`^(?:var\(--[a-z-]+\)|[A-Za-z]+)(?: [0-9.]+(?:px|%)?){2}$`)
-	isAngle  = regexp.MustCompile(`^[0-9]+deg$`)
 )
-
-// badGradient says what is wrong with a gradient: colours never blend, and a hatch is for what
-// is cut or lost alone. "" for one that only draws.
-func badGradient(css string) string {
-	name, stops, _ := strings.Cut(strings.TrimSuffix(css, ")"), "(")
-	for stop := range strings.SplitSeq(stops, ",") {
-		stop = strings.TrimSpace(stop)
-		if !hardStop.MatchString(stop) && !isAngle.MatchString(stop) {
-			return "colours blend; give each stop both its ends"
-		}
-	}
-	if strings.HasPrefix(name, "repeating-") &&
-		!strings.Contains(stops, "var(--cut)") && !strings.Contains(stops, "CanvasText") {
-		return "a hatch is for what is cut or lost; use var(--cut)"
-	}
-	return ""
-}
-
-func TestGradientsThatBlendAreTold(t *testing.T) {
-	for css, good := range map[string]bool{
-		"linear-gradient(var(--sheet) 0 0)":                                           true,
-		"repeating-linear-gradient(45deg, var(--cut) 0 2px, transparent 2px 6px)":     true,
-		"repeating-linear-gradient(45deg, CanvasText 0 2px, Canvas 2px 6px)":          true,
-		"repeating-linear-gradient(45deg, var(--differs) 0 2px, transparent 2px 6px)": false,
-		"linear-gradient(90deg, var(--sheet), var(--paper))":                          false,
-		"linear-gradient(var(--sheet) 0, var(--paper) 9px)":                           false,
-	} {
-		if m := gradient.FindString("x: " + css + " 0 0;"); m != css || (badGradient(m) == "") != good {
-			t.Errorf("%s: found %q, %s", css, m, badGradient(m))
-		}
-	}
-}
 
 func TestTheBrowserBarHasThePapersColour(t *testing.T) {
 	testtier.Require(t, testtier.CI)

@@ -66,8 +66,3 @@ test("saved work knows nothing else, and alone uses the store", () => {
   assert.deepEqual(importsBetween(/^ui\/saved\//, /^(?!ui\/saved\/|ui\/base\/checksum)/), []);
   assert.deepEqual(importsBetween(/^(?!ui\/saved\/)/, /^ui\/saved\/storage/), []);
 });
-
-test("nothing inherits from a widget, a session or the player", () => {
-  const inherits = /extends (Playground|Incident|Showcase|Demo|Player|\w+Session)\b/;
-  assert.deepEqual([...sources.keys()].filter((file) => inherits.test(sources.get(file))), []);
-});

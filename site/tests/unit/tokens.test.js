@@ -6,9 +6,13 @@ import { test } from "node:test";
 
 const site = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, site), "utf8").replace(/\/\*[^]*?\*\//g, "");
-const styles = ["pages/css/", "pages/audit/", "pages/http/", "pages/inspector/", "pages/progress/",
-  "pages/search/", "pages/workshop/", "ui/css/"]
-  .flatMap((folder) => readdirSync(new URL(folder, site)).map((name) => folder + name))
+const styles = ["pages/", "ui/css/"]
+  .flatMap((folder) => {
+    const sheets = readdirSync(new URL(folder, site), { recursive: true })
+      .filter((name) => name.endsWith(".css"));
+    assert.ok(sheets.length > 0, `${folder} has no style sheet`);
+    return sheets.map((name) => folder + name);
+  })
   .filter((path) => !path.endsWith("tokens.css")).map((path) => [path, read(path)]);
 
 /** Returns the custom properties in a text as [name, value]. */
