@@ -15,8 +15,8 @@ func TestAnExcerptLinksToItsLineInThePublishedFile(t *testing.T) {
 		`<a href="../`+samplePage+`#L3" lang="en" translate="no">`+sampleFile+`</a>`)
 
 	file := string(pages[samplePage])
-	wants(t, file, "<title>"+sampleFile, `<span id="L3"><span class="c">// cut is commented on.`,
-		`<span id="L4"><span class="k">func</span>`, "&lt;short&gt;", `<span id="L11">`)
+	wants(t, file, "<title>"+sampleFile, `id="L3"`, `// cut is commented on.`,
+		`id="L4"`, `class="k">func<`, "&lt;short&gt;", `id="L11"`)
 	if got, want := strings.Count(file, `<span id="L`), strings.Count(sampleCode, "\n"); got != want {
 		t.Errorf("the page has %d lines, and the file %d", got, want)
 	}

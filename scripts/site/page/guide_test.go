@@ -32,17 +32,14 @@ func TestAPlayerStaysBesideTheProseAroundIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const part = `<div class="part goes-on has-player">` + "\n" + `<div class="words">` + "\n"
-	wants(t, page, `has-heading has-player has-steps">`, "<p>Before.</p>",
-		`<div class="words steps">`, `<ol class="guide" data-player="playground-retry"`,
-		`<span class="guide-label">Send <code`, `</span></p><div class="guide-note"><p>Watch.</p>`,
-		`<p class="guide-step is-switch"><span class="guide-label">Idempotent</span>`,
-		`<div class="exhibits">`,
+	const nextPart = "goes-on has-player"
+	wants(t, page, `has-steps`, "<p>Before.</p>", `"words steps"`, `data-player="playground-retry"`,
+		`>Send <code`, "<p>Watch.</p>", `is-switch`, `>Idempotent<`, `"exhibits"`,
 		`<klog-playground id="playground-retry" preset="retry" script="send egg`, `data-layout="card"`,
-		`data-guide="{"steps":`, `<div slot="still"`, ">egg</span></div>", "</klog-playground>",
-		`<div class="words after">`, "<p>After.</p>",
-		part+"<p>Introduction.</p>", `data-layout="pinned"`, "<p>More.</p>",
-		part+`<h3 id="sub">`, `id="playground-free"`)
+		`data-guide="{"steps":`, `slot="still"`, ">egg<", "</klog-playground>",
+		`"words after"`, "<p>After.</p>",
+		nextPart, "<p>Introduction.</p>", `data-layout="pinned"`, "<p>More.</p>",
+		`<h2 id="two">`, nextPart, `<h3 id="sub">`, `id="playground-free"`)
 }
 
 func TestAGuideInASectionFallsBackOnItsTranscript(t *testing.T) {

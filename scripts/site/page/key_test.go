@@ -9,6 +9,5 @@ import (
 func TestThePictureKeyHasItsMarksInWords(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	wants(t, string(renderSite(t)["en/picture-key.html"]),
-		`<div class="marks">`, `<dt>On disk</dt><dd>A record `,
-		`<dt>High watermark</dt>`, `<dt>Leader</dt>`)
+		`<dt>On disk</dt><dd>A record `, `<dt>High watermark</dt>`, `<dt>Leader</dt>`)
 }

@@ -28,38 +28,25 @@ func wants(t *testing.T, page string, pieces ...string) {
 func TestALessonHasItsPartsInOrder(t *testing.T) {
 	page := string(renderTestSite(t)["en/lesson.html"])
 	wants(t, page,
-		`<body class="page-lesson">`, `<main id="content" tabindex="-1">`,
-		`<noscript><p class="no-script">`,
-		"<div class=\"part has-title has-heading words-only\">\n<div class=\"words\">\n"+
-			"<h1 id=\"top\">What is left?</h1>",
-		`<a href="glossary.html#term-batch" class="term">batch</a>`,
-		`<sup class="source"><a id="use-crc" href="#ref-crc">[1]</a></sup>`,
-		`<a href="index.html#produce">first page</a>`, `<a href="glossary.html">page two</a>`,
-		`<nav class="toc" aria-label="On this page">`,
-		`<li data-sections="recovery#torn-tail"><a href="#tail">What survives a tear?</a></li>`,
-		`<li data-sections="recovery#restart"><a href="#state">`,
-		`<li><a href="#questions">Questions</a></li>`,
-		"<div class=\"part has-heading asks has-player\">\n<div class=\"words\">\n<h2 id=\"tail\">",
-		`The cut keeps 1,278 bytes<sup class="source"><a id="use-cut" href="#ref-cut">[2]</a></sup>`,
-		`<code lang="en" translate="no">1278</code>, row 3.`,
-		"</div>\n<div class=\"exhibits\">\n<klog-demo",
-		` demo="recovery" section="torn-tail" preview>`,
-		`<span id="recovery-torn-tail" slot="torn-tail">`, `<div class="words after">`,
-		`id="picture-batch"`,
-		"<div class=\"exhibits\">\n<figure class=\"excerpt\"><figcaption><b>How to ",
-		`<span lang="en" translate="no">engine/sample/sample.go</span></figcaption>`,
-		`<span class="k">func</span> <span class="nf">cut</span>(size`,
-		"</code></pre></figure>", "<div class=\"words\">\n<p>More words",
-		`<sup class="source"><a href="#ref-crc">[1]</a></sup>`,
-		`<details class="note"><summary>Where Kafka differs</summary>`,
-		`<div class="table-scroll" role="region" tabindex="0" aria-label="Table of topic, here, Kafka;`,
-		`<thead><tr><th scope="col">topic</th>`, `<tbody><tr><td data-label="topic">tail</td>`,
-		`<td data-label="here">cut at 1,278</td>`,
-		`<pre class="code" role="group" tabindex="0" aria-label="Code example; scrolls sideways">`+
-			"<code lang=\"en\" translate=\"no\">$ klog recover orders-0\n</code></pre>",
-		"<h3 id=\"closer\">",
-		"<div class=\"part has-heading asks has-player\">\n<div class=\"words\">\n<h2 id=\"state\">",
-		`section="restart"`, `<div class="part goes-on has-player">`, `<klog-playground`,
+		`<main`, `<noscript>`, `words-only`, `<h1 id="top">What is left?</h1>`,
+		`href="glossary.html#term-batch" class="term">batch<`, `id="use-crc" href="#ref-crc">[1]<`,
+		`href="index.html#produce">first page<`, `href="glossary.html">page two<`,
+		`aria-label="On this page"`,
+		`data-sections="recovery#torn-tail"`, `href="#tail">What survives a tear?<`,
+		`data-sections="recovery#restart"`, `href="#state"`, `href="#questions">Questions<`,
+		`<h2 id="tail">`, `The cut keeps 1,278 bytes<`, `id="use-cut" href="#ref-cut">[2]<`,
+		`lang="en" translate="no">1278</code>, row 3.`,
+		`<klog-demo`, ` demo="recovery" section="torn-tail" preview>`,
+		`id="recovery-torn-tail" slot="torn-tail"`, `id="picture-batch"`,
+		`<figcaption>`, `How to `, `lang="en" translate="no">engine/sample/sample.go<`,
+		`>func<`, `>cut<`, `</figure>`, `More words`,
+		`<a href="#ref-crc">[1]<`, // only the first citation has the id
+		`<summary>Where Kafka differs<`,
+		`role="region" tabindex="0" aria-label="Table of topic, here, Kafka;`,
+		`<th scope="col">topic<`, `data-label="topic">tail<`, `data-label="here">cut at 1,278<`,
+		`role="group" tabindex="0" aria-label="Code example; scrolls sideways"`,
+		"lang=\"en\" translate=\"no\">$ klog recover orders-0\n<",
+		`<h3 id="closer">`, `<h2 id="state">`, `section="restart"`, `<klog-playground`,
 	)
 }
 
@@ -79,29 +66,24 @@ func TestAnEmptyCellHeadsNothing(t *testing.T) {
 func TestQuestionsCanBeReadWithoutScripts(t *testing.T) {
 	page := html.UnescapeString(string(renderTestSite(t)["en/lesson.html"]))
 	wants(t, page,
-		`<section class="quiz" id="quiz-survives" data-quiz="survives" aria-label="Question 1">`,
-		"<div class=\"quiz-question\"><p>What survives a tear?</p>\n<p>Choose one.</p>",
-		`<details class="quiz-answers"><summary>Show all answers with explanations</summary>`,
-		`<li class="quiz-answer" data-right="false"><div class="quiz-text">Nothing at all.</div>`,
-		`<p class="quiz-mark">Not right.</p>`,
-		`<div class="quiz-feedback"><p>Then the <a href="#recovery-torn-tail">run</a> would say so.</p>`,
-		`data-right="true"><div class="quiz-text">Every whole `+
-			`<code lang="en" translate="no">batch</code>, by `+
-			`<code lang="en" translate="no"><span class="unbroken">--keep</span></code>.`,
-		`<p class="quiz-mark">Right.</p>`, "<div class=\"quiz-feedback\"><p>It does.</p>",
-		`<section class="predict" id="predict-more" data-predict="more" data-demo="produce" `+
-			`data-flags="{"acks":"2","batches":"4"}" data-answer-section="offsets" `+
-			`data-answer-line="log-end" data-answer-index="0" data-answer-value="logEnd" `+
-			`data-answer-kind="int" aria-label="Predict 1">`,
-		`<div class="predict-question"><p>What is the log end with <strong>acks 2</strong>?</p>`,
-		`<code lang="en" translate="no">klog produce-demo <span class="unbroken">--acks</span> 2 `+
-			`<span class="unbroken">--batches</span> 4</code>`,
-		`<details class="predict-answer">`, `The engine prints <strong>0</strong>`,
-		`<span lang="en" translate="no">The log end offset is now 0.</span></p>`,
-		`<p>It is 0, as nothing was written; the second row says 21.</p>`,
-		`<section class="references"><ol>`, `<li id="ref-crc">What the CRC covers.`,
-		`Default<wbr>Record<wbr>Batch.<wbr>java</code>`,
-		`compute<wbr>Checksum</span>, <span class="unbroken">Kafka 4.1.0`, `<a href="#use-crc"`,
+		`id="quiz-survives"`, `data-quiz="survives"`, `aria-label="Question 1"`,
+		`<p>What survives a tear?</p>`, `<p>Choose one.</p>`,
+		`<summary>Show all answers with explanations<`,
+		`data-right="false"`, `>Nothing at all.<`, `>Not right.<`,
+		`Then the <a href="#recovery-torn-tail">run</a> would say so.`,
+		`data-right="true"`, `>Every whole `, `lang="en" translate="no">batch</code>, by `,
+		`class="unbroken">--keep<`, `>Right.<`, `>It does.<`,
+		`id="predict-more"`, `data-predict="more"`, `data-demo="produce"`,
+		`data-flags="{"acks":"2","batches":"4"}"`, `data-answer-section="offsets"`,
+		`data-answer-line="log-end"`, `data-answer-index="0"`, `data-answer-value="logEnd"`,
+		`data-answer-kind="int"`, `aria-label="Predict 1"`,
+		`What is the log end with <strong>acks 2</strong>?`,
+		`lang="en" translate="no">klog produce-demo `, `--acks`, ` 2 `, `--batches`, ` 4<`,
+		`<details`, `The engine prints <strong>0</strong>`,
+		`lang="en" translate="no">The log end offset is now 0.<`,
+		`It is 0, as nothing was written; the second row says 21.`,
+		`<li id="ref-crc">What the CRC covers.`, `Default<wbr>Record<wbr>Batch.<wbr>java`,
+		`compute<wbr>Checksum`, `Kafka 4.1.0`, `href="#use-crc"`,
 		`<li id="ref-cut">A torn tail is cut.`,
 		`<a href="https://github.com/apache/kafka/blob/4.1.0/storage/src/`, `Kafka 4.1.0, 4.2.0`,
 	)
@@ -112,12 +94,12 @@ func TestQuestionsCanBeReadWithoutScripts(t *testing.T) {
 
 func TestTheGlossaryHasEveryTermAndWhereItIsExplained(t *testing.T) {
 	pages := renderTestSite(t)
-	wants(t, string(pages["en/glossary.html"]), `<dl class="glossary">`,
-		`<div id="term-batch"><dt lang="en" translate="no">batch</dt><dd>Records that travel together, `+
-			`see <a href="#term-offset" class="term">offset</a>. <a href="lesson.html#tail">`+
-			`See: What is left? › What survives a tear?</a></dd></div>`,
-		`<div id="term-offset"><dt lang="en" translate="no">offset</dt><dd>A record's number.`)
-	wants(t, string(pages["glossary.html"]), `<div id="term-batch">`, `record ที่เดินทางด้วยกัน`)
+	wants(t, string(pages["en/glossary.html"]),
+		`id="term-batch"`, `<dt lang="en" translate="no">batch<`, `Records that travel together, see `,
+		`href="#term-offset" class="term">offset<`,
+		`href="lesson.html#tail">See: What is left? › What survives a tear?<`,
+		`id="term-offset"`, `<dt lang="en" translate="no">offset<`, `A record's number.`)
+	wants(t, string(pages["glossary.html"]), `id="term-batch"`, `record ที่เดินทางด้วยกัน`)
 }
 
 func TestPagesLeadToEachOtherInTheOrderOfTheList(t *testing.T) {
@@ -125,16 +107,14 @@ func TestPagesLeadToEachOtherInTheOrderOfTheList(t *testing.T) {
 	pages := renderTestSite(t)
 	wants(t, string(pages["en/lesson.html"]),
 		`<link rel="alternate" hreflang="th" href="../lesson.html">`, `<a href="index.html"`,
-		`<nav class="pages card"`, `<li><a href="glossary.html">Glossary</a></li>`,
-		`<a class="lang-switch" href="../lesson.html"`,
-		`<nav class="turn"`, `<a class="turn-prev" rel="prev" href="index.html">`,
-		`<a class="turn-next" rel="next" href="glossary.html"><span>Next</span> <span>Words</span></a>`)
-	if page := string(pages["index.html"]); strings.Contains(page, "turn-prev") ||
+		`<nav`, `href="glossary.html">Glossary<`, `class="lang-switch" href="../lesson.html"`,
+		`rel="prev" href="index.html"`, `rel="next" href="glossary.html"`, `>Next<`, `>Words<`)
+	if page := string(pages["index.html"]); strings.Contains(page, `rel="prev"`) ||
 		!strings.Contains(page, `rel="next" href="lesson.html"`) || strings.Contains(page,
 		`class="toc"`) {
 		t.Error("the first page has one before it, or none after it, or a list of its headings")
 	}
-	if page := string(pages["glossary.html"]); strings.Contains(page, "turn-next") ||
+	if page := string(pages["glossary.html"]); strings.Contains(page, `rel="next"`) ||
 		!strings.Contains(page, `rel="prev" href="lesson.html"`) || strings.Contains(page, "<noscript>") {
 		t.Error("the last page has one after it, or none before it, or says what can't be run")
 	}

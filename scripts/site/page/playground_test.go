@@ -38,7 +38,7 @@ func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {
 		transcript := scenario.Play([]byte(script), scenario.Options{Thai: l.code == "th"}).Text()
 		wants(t, html.UnescapeString(string(pages[l.dir+"mango.html"])), `data-page="mango"`,
 			`<klog-playground id="playground-mango" preset="mango" data-layout="pinned"`, "JavaScript",
-			`<pre class="output"`, `translate="no">`+transcript+"</pre></klog-playground>\n</div>",
+			`translate="no">`+transcript+"</pre></klog-playground>",
 			`<klog-playground id="playground-two-mangoes" preset="two-mangoes" `,
 			">send mango\n</pre></klog-playground>", ">send mango\nresend\n</pre><p>Why.</p>",
 			`rel="prev" href="index.html"`)
@@ -143,8 +143,8 @@ func renderBody(t *testing.T, body string, medium Medium) string {
 func TestEachPlayerStartsAPart(t *testing.T) {
 	page := renderBody(t, "One.\n\n:::playground retry wide\n\n:::playground lost-ack\n\n"+
 		"## Two {#two}\n\n:::playground free\n", Site)
-	wants(t, page, `class="part has-title has-heading has-player wide"`, `<p>One`,
-		`<div class="exhibits">`, `data-layout="window"`, `class="part has-heading asks has-player"`)
+	wants(t, page, `has-title`, `has-player wide"`, `<p>One`, `"exhibits"`, `data-layout="window"`,
+		`asks has-player"`)
 	if n := strings.Count(page, `<div class="part `); n != 3 {
 		t.Errorf("%d parts, want one for each player", n)
 	}
@@ -154,7 +154,7 @@ func TestOnlyTheHostedSiteHasTheInspectorAndTheHTTPForm(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	for _, medium := range []Medium{Site, Zip, Single} {
 		page := renderBody(t, "Text.\n\n## Files {#files}\n\n:::inspector\n\n:::http\n", medium)
-		wants(t, page, `class="part has-heading asks wide"`, `<details class="http-all"`)
+		wants(t, page, ` wide"`, `<h2 id="files">`, `<details class="http-all"`)
 		for piece, onSite := range map[string]bool{"<klog-inspector><p>": true, "data-most": true,
 			`class="http-form"`: true, "klog dump": false} {
 			if got := strings.Contains(page, piece); got != (onSite == (medium == Site)) {

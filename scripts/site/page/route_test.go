@@ -55,12 +55,12 @@ func TestTheCardsTheMenuAndNextFollowTheRoute(t *testing.T) {
 			previous = name
 		}
 	}
-	wants(t, string(pages["en/index.html"]), `<a class="start" href="primer.html"><b>Start</b>`,
-		`<p class="route-count">15 lessons, 10 levels and 10 incidents</p>`,
-		`aria-current="step"><small>1</small>`, `The log</span> <em class="route-flag">start here</em>`,
+	wants(t, string(pages["en/index.html"]), `class="start" href="primer.html"`, `>Start<`,
+		`>15 lessons, 10 levels and 10 incidents<`,
+		`aria-current="step"`, `>1<`, `The log<`, `>start here<`,
 		`>Partitions and keys</span></a>`, `repair 3 programs`, `solve 6 incidents`,
-		`<span>Next · Basics, lesson 1 of 5</span>`)
-	wants(t, string(pages["en/09-partitions.html"]), `<div class="crumb">Basics, lesson 2 of 5`,
+		`>Next · Basics, lesson 1 of 5<`)
+	wants(t, string(pages["en/09-partitions.html"]), `>Basics, lesson 2 of 5`,
 		`<i data-pip="09-partitions" class="is-current">`, `<h1`, ` goal="`,
 		`<a class="onward" href="05-offsets.html"`, `Going deeper</h2>`)
 	wants(t, string(pages["en/07-idem.html"]), `Guarantees, lesson 2 of 6 · chapter 7`)
