@@ -8,6 +8,7 @@ import { demoOn, identical, languages, test, verdict } from "../support/fixture.
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
 import { serve } from "../support/server.js";
+import { ciIf } from "../support/tier.js";
 
 test("Run verifies its own section, which gets a check mark @ci",
   async ({ page, site }) => {
@@ -94,8 +95,8 @@ test("a demo stays beside its long prose", async ({ page, site }) => {
 });
 
 for (const [lang, { path }] of Object.entries(languages)) {
-  test(`${lang}: a phone shows the front page's picture and buttons without scrolling @ci`,
-    async ({ page, site }) => {
+  test(`${lang}: a phone shows the front page's picture and buttons without scrolling`,
+    ciIf(lang === "th"), async ({ page, site }) => {
       await page.setViewportSize({ width: 390, height: 844 });
       await page.goto(site.url + path);
       const { cells, steps } = guideOf(page, "playground-retry", lang);

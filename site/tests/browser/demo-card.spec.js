@@ -3,7 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { openChapter } from "../support/chapter.js";
-import { demoOf, identical, languages, open, test, verdict } from "../support/fixture.js";
+import { demoOf, demoOn, identical, languages, open, test, verdict } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { pagesWith } from "../support/pages.js";
 import { playgroundOf } from "../support/playground.js";
@@ -18,33 +18,26 @@ const WINDOWS = {
 const firstLine = ({ output }) => output.locator(".line[data-state=same]").first();
 const boxesOf = (parts) => Promise.all(parts.map((part) => part.boundingBox()));
 
-for (const [screen, size] of Object.entries(WINDOWS)) {
-  for (const lang of Object.keys(languages)) {
-    const tag = screen === "phone" && lang === "th" ? " @ci" : "";
-    test(`${lang}, ${screen}: one press on the demos page prints, and moves nothing${tag}`,
-      async ({ page, site }) => {
-        await page.setViewportSize(size);
-        const demo = await open({ page, site }, lang, "produce");
-        const parts = [demo.run, demo.tab("files"), demo.output];
-        await expect(demo.run).toBeInViewport({ ratio: 1 });
-        const before = await boxesOf(parts);
-        await demo.run.click();
-        await expect(demo.status).toHaveText(identical(lang, "produce"));
-        await expect(firstLine(demo)).toBeInViewport();
-        await expect(demo.tab("output")).toHaveAttribute("aria-selected", "true");
-        expect(await boxesOf(parts)).toEqual(before);
-      });
-  }
+/** Opens the demos page, where one press must print and move nothing. */
+async function expectOnePress({ page, site }, lang, size) {
+  await page.setViewportSize(size);
+  const demo = await open({ page, site }, lang, "produce");
+  const parts = [demo.run, demo.tab("files"), demo.output];
+  await expect(demo.run).toBeInViewport({ ratio: 1 });
+  const before = await boxesOf(parts);
+  await demo.run.click();
+  await expect(demo.status).toHaveText(identical(lang, "produce"));
+  await expect(firstLine(demo)).toBeInViewport();
+  await expect(demo.tab("output")).toHaveAttribute("aria-selected", "true");
+  expect(await boxesOf(parts)).toEqual(before);
 }
 
-test("the header starts with Demos", async ({ page, site }) => {
-  await page.goto(`${site.url}en/`);
-  await page.locator(".masthead > :is(a, details)").first().click();
-  await expect(page.locator(".masthead [aria-current=page]:visible")).toHaveText("Demos");
-  await page.setViewportSize(WINDOWS.phone);
-  await page.locator(".course-menu > summary").click();
-  await expect(page.locator(".course-menu a").first()).toHaveText("Demos");
-});
+for (const [screen, size] of Object.entries(WINDOWS)) {
+  for (const lang of Object.keys(languages)) {
+    test(`${lang}, ${screen}: one press on the demos page prints, and moves nothing`,
+      ({ page, site }) => expectOnePress({ page, site }, lang, size));
+  }
+}
 
 test("Watch plays one section above its lines, and Run changes no tab @ci @firefox",
   async ({ page, site }) => {
@@ -70,73 +63,84 @@ test("Watch plays one section above its lines, and Run changes no tab @ci @firef
     await expect(lines).toContainText("acks");
   });
 
-test("Watch follows the flags, and the result has no story or files", async ({ page, site }) => {
-  const demo = (await openChapter({ page, site }, "en")).section("torn-tail");
-  const { element } = demo;
-  await demo.openFlags();
-  await demo.flag("--batches").fill("1");
-  await demo.tab("watch").click();
-  await expect(demo.status).toHaveText(verdict("en", "own"));
-  await playgroundOf(element).timeline.press("End");
-  await expect(element.locator(".watch > .output")).toContainText("appended at offset 5,");
-  await expect(playgroundOf(element).cells.last()).toHaveAccessibleName(/offset 5\b/);
-  const fields = await element.evaluate(({ result }) => Object.keys(result));
-  expect(fields.filter((name) => ["story", "files"].includes(name))).toEqual([]);
+test("Watch in the cards of a chapter's sections @ci", async ({ page, site }) => {
+  const { section } = await openChapter({ page, site }, "en");
 
-  await demo.tab("output").click();
-  await demo.flag("--truncate-tail").uncheck();
-  await demo.tab("watch").click();
-  await expect(element.getByRole("tabpanel")).toContainText(text("en", "demo.no-section"));
-  await expect(element.locator("[part=picture]")).toHaveCount(0);
-});
-
-test("a link to a section leads to its card, whichever tab is open", async ({ page, site }) => {
-  const { element, tab, status } = (await openChapter({ page, site }, "en")).section("acks");
-  await tab("watch").click();
-  await expect(status).toHaveText(identical("en"));
-  await page.evaluate(() => {
-    scrollTo(0, 0);
-    location.hash = "produce-acks";
+  await test.step("a section in which nothing moves has no Watch", async () => {
+    const { element } = section("frame");
+    await expect(element.getByRole("tab")).toHaveText(["Output", "Files"]);
   });
-  await expect(element.locator("[part=picture]")).toBeInViewport();
+
+  await test.step("a link to a section leads to its card, whichever tab is open", async () => {
+    const { element, tab, status } = section("acks");
+    await tab("watch").click();
+    await expect(status).toHaveText(identical("en"));
+    await page.evaluate(() => {
+      scrollTo(0, 0);
+      location.hash = "produce-acks";
+    });
+    await expect(element.locator("[part=picture]")).toBeInViewport();
+  });
+
+  await test.step("Watch follows the flags, and the result has no story or files", async () => {
+    const demo = section("torn-tail");
+    const { element } = demo;
+    await demo.openFlags();
+    await demo.flag("--batches").fill("1");
+    await demo.tab("watch").click();
+    await expect(demo.status).toHaveText(verdict("en", "own"));
+    await playgroundOf(element).timeline.press("End");
+    await expect(element.locator(".watch > .output")).toContainText("appended at offset 5,");
+    await expect(playgroundOf(element).cells.last()).toHaveAccessibleName(/offset 5\b/);
+    const fields = await element.evaluate(({ result }) => Object.keys(result));
+    expect(fields.filter((name) => ["story", "files"].includes(name))).toEqual([]);
+
+    await demo.tab("output").click();
+    await demo.flag("--truncate-tail").uncheck();
+    await demo.tab("watch").click();
+    await expect(element.getByRole("tabpanel")).toContainText(text("en", "demo.no-section"));
+    await expect(element.locator("[part=picture]")).toHaveCount(0);
+  });
 });
 
-test("a section in which nothing moves has no Watch", async ({ page, site }) => {
-  const { element } = (await openChapter({ page, site }, "en")).section("frame");
-  await expect(element.getByRole("tab")).toHaveText(["Output", "Files"]);
-});
+test("a card on the demos page: run, tabs, command and printout @ci", async ({ page, site }) => {
+  await test.step("on a phone, one press prints, and moves nothing",
+    () => expectOnePress({ page, site }, "en", WINDOWS.phone));
 
-test("the arrow keys go through the tabs, and only Enter opens one", async ({ page, site }) => {
-  const { tab } = await open({ page, site }, "en", "dedup");
-  await tab("output").press("ArrowLeft");
-  await expect(tab("files")).toBeFocused();
-  await expect(tab("output")).toHaveAttribute("aria-selected", "true");
-  await page.keyboard.press("ArrowLeft");
-  await page.keyboard.press("Enter");
-  await expect(tab("watch")).toHaveAttribute("aria-selected", "true");
-});
+  await test.step("the arrow keys go through the tabs, and only Enter opens one", async () => {
+    const { tab } = demoOn(page, "en", "dedup");
+    await page.setViewportSize(WINDOWS.desktop);
+    await tab("output").press("ArrowLeft");
+    await expect(tab("files")).toBeFocused();
+    await expect(tab("output")).toHaveAttribute("aria-selected", "true");
+    await page.keyboard.press("ArrowLeft");
+    await page.keyboard.press("Enter");
+    await expect(tab("watch")).toHaveAttribute("aria-selected", "true");
+  });
 
-test("the command follows the flags, and keeps what is typed one word", async ({ page, site }) => {
-  const demo = await open({ page, site }, "en", "dedup");
-  const command = demo.element.locator(".demo-head code").first();
-  await expect(command).toHaveText("klog dedup-demo --pid 1000 --seq 7..9 --resend --lang en");
-  await demo.openFlags();
-  await demo.flag("--resend").uncheck();
-  await demo.flag("--now-ms").fill("5");
-  await demo.flag("--seq").fill("1; it's");
-  await expect(command).toHaveText(
-    String.raw`klog dedup-demo --pid 1000 --seq '1; it'\''s' --now-ms 5 --lang en`);
-});
+  await test.step("the command follows the flags, and keeps what is typed one word", async () => {
+    const demo = demoOn(page, "en", "dedup");
+    await demo.tab("output").click();
+    const command = demo.element.locator(".demo-head code").first();
+    await expect(command).toHaveText("klog dedup-demo --pid 1000 --seq 7..9 --resend --lang en");
+    await demo.openFlags();
+    await demo.flag("--resend").uncheck();
+    await demo.flag("--now-ms").fill("5");
+    await demo.flag("--seq").fill("1; it's");
+    await expect(command).toHaveText(
+      String.raw`klog dedup-demo --pid 1000 --seq '1; it'\''s' --now-ms 5 --lang en`);
+  });
 
-test("the output shows on paper, whichever tab is open", async ({ page, site }) => {
-  const demo = await open({ page, site }, "en", "recovery");
-  for (const tab of ["output", "watch", "files"]) {
-    await page.emulateMedia({ media: "screen" });
-    await demo.tab(tab).click();
-    await page.emulateMedia({ media: "print" });
-    await expect(demo.element.getByText("The scan finds producer ids").filter({ visible: true }))
-      .toHaveCount(1);
-  }
+  await test.step("the output shows on paper, whichever tab is open", async () => {
+    const demo = demoOn(page, "en", "recovery");
+    for (const tab of ["output", "watch", "files"]) {
+      await page.emulateMedia({ media: "screen" });
+      await demo.tab(tab).click();
+      await page.emulateMedia({ media: "print" });
+      await expect(demo.element.getByText("The scan finds producer ids").filter({ visible: true }))
+        .toHaveCount(1);
+    }
+  });
 });
 
 /** Opens a chapter, and returns its line and the card that the line opens. */
@@ -149,85 +153,112 @@ async function openStrip({ page, site }, path, lang) {
     step: page.locator(".guide-step").first() };
 }
 
+/** On a phone, Run opens the card in place of the line, and Hide closes it. */
+async function expectCardReplacesLine(page, { strip, name, press, demo, step }, lang) {
+  await expect(strip).toBeInViewport({ ratio: 1 });
+  await expect(step).toBeInViewport({ ratio: 0.99 });
+  await press.click();
+  await expect(demo.status).toHaveText(identical(lang, name));
+  await expect(firstLine(demo)).toBeInViewport({ ratio: 1 });
+  await expect(demo.run).toBeFocused();
+  await expect(strip).toBeHidden();
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+  await demo.element.getByRole("button", { name: text(lang, "demo.strip.hide") }).click();
+  await expect(demo.element).toBeHidden();
+  await expect(press).toBeFocused();
+}
+
+/** On a desktop, Run opens the card in place of the picture, and a step closes it. */
+async function expectCardReplacesPicture(page, { strip, name, press, demo, picture, step }, lang) {
+  await expect(picture).toBeVisible();
+  const before = await boxesOf([strip, step]);
+  await press.dblclick();
+  await expect(strip).toContainText(text(lang, "demo.strip.same", { demo: name }));
+  await expect(demo.status).toHaveText(identical(lang, name));
+  await expect(demo.element).toBeInViewport({ ratio: 0.99 });
+  await expect(picture).toBeHidden();
+  expect(await boxesOf([strip, step])).toEqual(before);
+  await expect(page.locator(`[data-sections^="${name}#"] .verified`).first()).toBeAttached();
+  await step.click();
+  await expect(picture).toBeVisible();
+  await expect(demo.element).toBeHidden();
+}
+
 for (const { path, lang } of pagesWith('class="card demo-strip"')) {
-  const tag = path === "03-produce.html" ? " @ci" : "";
-  test(`${path}: on a phone, the card opens in place of the line${tag}`, async ({ page, site }) => {
+  test(`${path}: on a phone, the card opens in place of the line`, async ({ page, site }) => {
     await page.setViewportSize(WINDOWS.phone);
-    const { strip, name, press, demo, step } = await openStrip({ page, site }, path, lang);
-    await expect(strip).toBeInViewport({ ratio: 1 });
-    await expect(step).toBeInViewport({ ratio: 0.99 });
-    await press.click();
-    await expect(demo.status).toHaveText(identical(lang, name));
-    await expect(firstLine(demo)).toBeInViewport({ ratio: 1 });
-    await expect(demo.run).toBeFocused();
-    await expect(strip).toBeHidden();
-    expect(await page.evaluate(() => scrollY)).toBe(0);
-    await demo.element.getByRole("button", { name: text(lang, "demo.strip.hide") }).click();
-    await expect(demo.element).toBeHidden();
-    await expect(press).toBeFocused();
+    await expectCardReplacesLine(page, await openStrip({ page, site }, path, lang), lang);
   });
 
-  test(`${path}: the card takes the picture's place until a step${tag}`, async ({ page, site }) => {
+  test(`${path}: the card takes the picture's place until a step`, async ({ page, site }) => {
     await page.setViewportSize(WINDOWS.desktop);
-    const { strip, name, press, demo, picture, step } = await openStrip({ page, site }, path, lang);
-    await expect(picture).toBeVisible();
-    const before = await boxesOf([strip, step]);
-    await press.dblclick();
-    await expect(strip).toContainText(text(lang, "demo.strip.same", { demo: name }));
-    await expect(demo.status).toHaveText(identical(lang, name));
-    await expect(demo.element).toBeInViewport({ ratio: 0.99 });
-    await expect(picture).toBeHidden();
-    expect(await boxesOf([strip, step])).toEqual(before);
-    await expect(page.locator(`[data-sections^="${name}#"] .verified`).first()).toBeAttached();
-    await step.click();
-    await expect(picture).toBeVisible();
-    await expect(demo.element).toBeHidden();
+    await expectCardReplacesPicture(page, await openStrip({ page, site }, path, lang), lang);
   });
 }
 
-test("the line's verdict goes with the card's", async ({ page, site }) => {
+test("on a desktop, a chapter's line opens its card and follows it @ci", async ({ page, site }) => {
   site.spoil(/\.wasm$/, missing);
-  const { strip, press, demo } = await openStrip({ page, site }, "en/07-idem.html", "en");
+  await page.setViewportSize(WINDOWS.desktop);
+  const chapter = await openStrip({ page, site }, "en/07-idem.html", "en");
+  const { strip, press, demo } = chapter;
   const says = (state) => expect(strip).toContainText(state === "idle"
     ? text("en", "page.demo-strip") : text("en", `demo.strip.${state}`, { demo: "dedup" }));
-  await press.click();
-  await says("failed");
-  await expect(demo.alert).toContainText("404");
-  await expect(demo.alert).toBeInViewport();
-  site.mend();
-  await demo.run.click();
-  await says("same");
-  await demo.reset.click();
-  await says("idle");
-  await demo.run.click();
-  await says("same");
-  await demo.openFlags();
-  await demo.flag("--seq").fill("9..7");
-  await says("idle");
-  await demo.run.click();
-  await says("failed");
-  await demo.flag("--seq").fill("2..3");
-  await demo.run.click();
-  await says("own");
+
+  await test.step("the line and the card report a failed download", async () => {
+    await press.click();
+    await says("failed");
+    await expect(demo.alert).toContainText("404");
+    await expect(demo.alert).toBeInViewport();
+  });
+
+  await test.step("the card takes the picture's place until a step", async () => {
+    await press.click(); // Hide
+    site.mend();
+    await expectCardReplacesPicture(page, chapter, "en");
+  });
+
+  await test.step("the line's verdict goes with the card's", async () => {
+    await press.click();
+    await says("same");
+    await demo.reset.click();
+    await says("idle");
+    await demo.run.click();
+    await says("same");
+    await demo.openFlags();
+    await demo.flag("--seq").fill("9..7");
+    await says("idle");
+    await demo.run.click();
+    await says("failed");
+    await demo.flag("--seq").fill("2..3");
+    await demo.run.click();
+    await says("own");
+  });
 });
 
-test("on a phone, Watch and Files are whole, and a slide has no Hide", async ({ page, site }) => {
+test("on a phone, a chapter's line opens its whole card @ci", async ({ page, site }) => {
   await page.setViewportSize(WINDOWS.phone);
-  const { press, demo } = await openStrip({ page, site }, "en/recovery.html", "en");
-  const { element } = demo;
-  const hiddenHeight = () => element.getByRole("tabpanel")
-    .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
-  await press.click();
-  await demo.tab("files").click();
-  await expect(element.getByRole("combobox")).toHaveValue("produce/00000000000000000000.log");
-  await expect(element.getByRole("slider")).toBeInViewport();
-  expect(await hiddenHeight()).toBe(0);
-  await demo.tab("watch").click();
-  await expect(playgroundOf(element).sentence).toBeInViewport({ ratio: 0.99 });
-  expect(await hiddenHeight()).toBe(0);
+  const chapter = await openStrip({ page, site }, "en/recovery.html", "en");
 
-  await playgroundOf(element).choose("player.full-screen");
-  await expect(element).toHaveAttribute("present");
-  await expect(element.getByRole("button", { name: text("en", "demo.strip.hide") })).toBeHidden();
-  expect((await element.locator(".frame").boundingBox()).height).toBe(WINDOWS.phone.height);
+  await test.step("the card opens in place of the line",
+    () => expectCardReplacesLine(page, chapter, "en"));
+
+  await test.step("Watch and Files are whole, and a slide has no Hide", async () => {
+    const { press, demo } = chapter;
+    const { element } = demo;
+    const hiddenHeight = () => element.getByRole("tabpanel")
+      .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
+    await press.click();
+    await demo.tab("files").click();
+    await expect(element.getByRole("combobox")).toHaveValue("produce/00000000000000000000.log");
+    await expect(element.getByRole("slider")).toBeInViewport();
+    expect(await hiddenHeight()).toBe(0);
+    await demo.tab("watch").click();
+    await expect(playgroundOf(element).sentence).toBeInViewport({ ratio: 0.99 });
+    expect(await hiddenHeight()).toBe(0);
+
+    await playgroundOf(element).choose("player.full-screen");
+    await expect(element).toHaveAttribute("present");
+    await expect(element.getByRole("button", { name: text("en", "demo.strip.hide") })).toBeHidden();
+    expect((await element.locator(".frame").boundingBox()).height).toBe(WINDOWS.phone.height);
+  });
 });

@@ -12,12 +12,13 @@ import { dist } from "../support/dist.js";
 import { demoOn, languages } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { pages, pagesWith } from "../support/pages.js";
-import { exhaustiveIf } from "../support/tier.js";
+import { sample } from "../support/tier.js";
 import { useAll } from "../support/use.js";
 
 /** @import { Change } from "../support/disk.js" */
 
-test("every page's links and files are there", async ({ disk }) => {
+/** Expects that every link of every page leads to a file, and a place, in the folder. */
+function expectLinks(disk) {
   const fileOf = (/** @type {string} */ url) => fileURLToPath(url.replace(/#.*$/, ""));
   /** @type {Map<string, Set<string>>} the ids in the files that links lead to */
   const idsIn = new Map();
@@ -41,83 +42,94 @@ test("every page's links and files are there", async ({ disk }) => {
     }
   }
   expect(broken).toEqual([]);
-});
-
-// The site has the same script, so these only need to reach the engine in every way.
-const SAMPLES = /^(index|recovery|en\/playground)/;
-for (const { file, lang } of pages.filter((each) => SAMPLES.test(each.file))) {
-  const details = exhaustiveIf(file === "recovery.html"); // the single file runs this chapter
-  test(`${file}: all of it works from a disk`, details, async ({ page, disk }) => {
-    test.slow();
-    const heard = listen(page);
-    await page.goto(disk.urlOf(file));
-    await useAll(page, lang);
-    await expect(page.getByRole("alert")).toHaveCount(0); // it ran in a worker
-    quiet(heard);
-  });
 }
 
-test("the way to the next pages, and to the other language at the same place @ci",
-  async ({ page, disk }) => {
-    test.slow();
-    const heard = listen(page);
-    await page.goto(disk.urlOf("en/index.html"));
-    const next = page.locator("a[rel=next]");
-    for (let left = 2; left > 0; left--) {
-      const before = await page.title();
-      await next.click();
-      await expect(page).not.toHaveTitle(before);
-      await expect(page.locator(".no-style")).toBeHidden();
-      await expect(page.locator("html")).toHaveAttribute("data-scripts", "allowed");
-    }
-    await page.goto(`${disk.urlOf("en/03-produce.html")}#produce-acks`);
-    await page.getByRole("link", { name: text("en", "page.otherLanguage"), exact: true }).click();
-    await expect(page.locator("html")).toHaveAttribute("lang", "th");
-    const { hash, href } = new URL(page.url());
-    expect(href).toBe(disk.urlOf("03-produce.html") + hash);
-    expect(hash).toMatch(/^#[\w-]+$/);
-    await expect(page.locator(hash)).toBeInViewport();
-    quiet(heard);
-  });
+/** Opens a page of the folder, and uses everything on it. */
+async function usePage(page, url, lang) {
+  const heard = listen(page);
+  await page.goto(url);
+  await useAll(page, lang);
+  await expect(page.getByRole("alert")).toHaveCount(0); // it ran in a worker
+  quiet(heard);
+}
 
-test("a page that was taken out of its folder can be read, and says which file to open",
-  async ({ page, disk }) => {
-    for (const { file, lang } of pagesWith("<klog-demo ")) {
-      await page.goto(disk.alone(file, `desk/${file}`));
-      await expect(page.getByText(text(lang, "page.noStyle.zip"))).toBeVisible();
-      await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
-      await expect(page.locator("klog-demo pre").first()).toContainText("== ");
-      await expect(page.getByRole("button", { disabled: false })).toHaveCount(0);
-    }
-  });
+test("the unpacked course works from a disk @ci", async ({ page, disk }) => {
+  test.slow();
 
-/** @type {[what: string, change: Change, key: string][]} */
+  await test.step("every page's links and files are there", () => expectLinks(disk));
+
+  await test.step("the way to the next pages, and to the other language at the same place",
+    async () => {
+      const heard = listen(page);
+      await page.goto(disk.urlOf("en/index.html"));
+      const next = page.locator("a[rel=next]");
+      for (let left = 2; left > 0; left--) {
+        const before = await page.title();
+        await next.click();
+        await expect(page).not.toHaveTitle(before);
+        await expect(page.locator(".no-style")).toBeHidden();
+        await expect(page.locator("html")).toHaveAttribute("data-scripts", "allowed");
+      }
+      await page.goto(`${disk.urlOf("en/03-produce.html")}#produce-acks`);
+      await page.getByRole("link", { name: text("en", "page.otherLanguage"), exact: true }).click();
+      await expect(page.locator("html")).toHaveAttribute("lang", "th");
+      const { hash, href } = new URL(page.url());
+      expect(href).toBe(disk.urlOf("03-produce.html") + hash);
+      expect(hash).toMatch(/^#[\w-]+$/);
+      await expect(page.locator(hash)).toBeInViewport();
+      quiet(heard);
+    });
+
+  // The site has the same script, so these only need to reach the engine in every way.
+  for (const [file, lang] of [["index.html", "th"], ["en/playground.html", "en"]]) {
+    await test.step(`${file}: all of it works`, () => usePage(page, disk.urlOf(file), lang));
+  }
+});
+
+// In the other tiers, the single file runs this chapter.
+test("recovery.html: all of it works from a disk @exhaustive", async ({ page, disk }) => {
+  test.slow();
+  await usePage(page, disk.urlOf("recovery.html"), "th");
+});
+
+/** @type {[what: string, change: Change, key: string][]} each is worse than the one before */
 const faults = [
-  ["missing", () => null, "disk"],
-  ["cut in half", (script) => script.slice(0, script.length >> 1), "disk"],
   ["changed in one letter of the program", oneLetterOff, "not-wasm"],
+  ["cut in half", (script) => script.slice(0, script.length >> 1), "disk"],
+  ["missing", () => null, "disk"],
 ];
 
 const lang = "th";
 
-for (const [what, change, key] of faults) {
-  test(`the engine's file is ${what}: Run says so`,
-    async ({ page, disk }) => {
+test("a page on a disk that cannot run says why @ci", async ({ page, disk }) => {
+  const demo = demoOn(page, lang, "produce");
+
+  await test.step("a page taken out of its folder can be read, and says which file to open",
+    async () => {
+      for (const { file, lang } of sample(pagesWith("<klog-demo "))) {
+        await page.goto(disk.alone(file, `desk/${file}`));
+        await expect(page.getByText(text(lang, "page.noStyle.zip"))).toBeVisible();
+        await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+        await expect(page.locator("klog-demo pre").first()).toContainText("== ");
+        await expect(page.getByRole("button", { disabled: false })).toHaveCount(0);
+      }
+    });
+
+  for (const [what, change, key] of faults) {
+    await test.step(`the engine's file is ${what}: Run says so`, async () => {
       disk.spoil(/assets\/engine\./, change);
       await page.goto(disk.urlOf(`${languages[lang].path}demos.html`));
-      const demo = demoOn(page, lang, "produce");
       await demo.run.click();
       await expect(demo.alert).toHaveText(pattern(lang, `error.${key}`));
       await expect(demo.alert).toContainText(/engine\.\w+\.js/);
       await expect(demo.run).toBeEnabled();
     });
-}
+  }
 
-test("a page of the hosted site that is opened from a disk says which files run there",
-  async ({ page }) => {
+  await test.step("a page of the hosted site says which files run from a disk", async () => {
     await page.goto(pathToFileURL(join(dist, languages[lang].path, "demos.html")).href);
-    const demo = demoOn(page, lang, "produce");
     await demo.run.click();
     await expect(demo.alert).toHaveText(pattern(lang, "error.disk"));
     await expect(demo.run).toBeEnabled();
   });
+});

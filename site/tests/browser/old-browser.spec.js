@@ -3,7 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { chromium as launching } from "../../playwright.config.js";
-import { FALLBACK, tag, test } from "../support/element.js";
+import { EVERYTHING, FALLBACK, bare, lesson, tag, test } from "../support/element.js";
 import { openLevel, solutionOf } from "../support/level.js";
 import { text } from "../support/messages.js";
 
@@ -18,11 +18,12 @@ function age() {
   delete window.ShadowRoot.prototype.adoptedStyleSheets;
 }
 
-test("the course, the zip and the single file in an old browser @ci",
-  async ({ page, site, disk }) => {
+test("an old browser shows text, and says why nothing runs @ci", async ({ page, site, disk }) => {
+  await page.addInitScript(age);
+
+  await test.step("the course, the zip and the single file", async () => {
     const errors = [];
     page.on("pageerror", (error) => errors.push(error));
-    await page.addInitScript(age);
     const path = "en/07-idem.html";
     for (const url of [site.url + path, disk.urlOf(path), disk.singleURL(`#/${path}`)]) {
       await page.goto(url);
@@ -33,27 +34,29 @@ test("the course, the zip and the single file in an old browser @ci",
     expect(errors).toEqual([]);
   });
 
-for (const by of ["classic", "all"]) {
-  test(`the elements in an old browser (${by}) @ci`, async ({ page, write }) => {
-    await page.addInitScript(age);
-    await write({ by, tags: `${tag("")}<pre>$ klog idem-demo</pre><klog-quote></klog-quote>
-      <klog-playground><pre>send tea</pre></klog-playground>` });
-    for (const name of ["klog-demo", "klog-quote"]) {
-      await page.locator(name).getByRole("button", { name: "Run" }).click();
-    }
-    await expect(page.getByRole("alert"))
-      .toHaveText(new Array(3).fill(text("en", "error.old-browser")));
-    await expect(page.getByText(FALLBACK)).toBeVisible();
-    await expect(page.getByText("send tea")).toBeVisible();
-  });
-}
+  site.spoil(EVERYTHING, bare);
+  const tags = `${tag("")}<pre>$ klog idem-demo</pre><klog-quote></klog-quote>
+    <klog-playground><pre>send tea</pre></klog-playground>`;
+  for (const by of ["classic", "all"]) {
+    await test.step(`the elements (${by})`, async () => {
+      await page.goto(lesson(site, { by, tags }));
+      for (const name of ["klog-demo", "klog-quote"]) {
+        await page.locator(name).getByRole("button", { name: "Run" }).click();
+      }
+      await expect(page.getByRole("alert"))
+        .toHaveText(new Array(3).fill(text("en", "error.old-browser")));
+      await expect(page.getByText(FALLBACK)).toBeVisible();
+      await expect(page.getByText("send tea")).toBeVisible();
+    });
+  }
+});
 
-// The module cannot start with the first limit, and cannot grow far enough with the second.
-for (const pages of [50, 420]) {
-  test(`a level says so if wasm may have only ${pages} pages of memory @ci`,
-    async ({ playwright, site, browserName }) => {
-      test.skip(browserName !== "chromium", "the limit is a flag of V8");
-      const { launchOptions } = launching;
+test("a level reports too little wasm memory @ci", async ({ playwright, site, browserName }) => {
+  test.skip(browserName !== "chromium", "the limit is a flag of V8");
+  const { launchOptions } = launching;
+  // The module cannot start with the first limit, and cannot grow far enough with the second.
+  for (const pages of [50, 420]) {
+    await test.step(`only ${pages} pages of memory`, async () => {
       const browser = await playwright.chromium.launch({ ...launchOptions,
         args: [...launchOptions.args, `--js-flags=--wasm-max-mem-pages=${pages}`] });
       try {
@@ -66,4 +69,5 @@ for (const pages of [50, 420]) {
         await browser.close();
       }
     });
-}
+  }
+});

@@ -55,7 +55,9 @@ const test = base.extend({
 const expectNotice = (page, state) =>
   expect(page.getByText(text("en", `page.preview.${state}`))).toBeVisible({ timeout: BUILD_MS });
 
-test("a page that opens before its engine waits, and runs", async ({ page, context, builder }) => {
+test("a page that opens before its engine waits, and runs @ci", async ({
+  page, context, builder,
+}) => {
   test.setTimeout(BUILD_MS);
   const url = await builder.url;
   const expectIdentical = (name) =>
