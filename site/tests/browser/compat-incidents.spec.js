@@ -27,12 +27,12 @@ const expectResult = (element, state, lesson) => expect
   .toMatchObject({ state, lesson });
 
 /**
- * Returns the sorted pages of the listed incidents, or of those with a mark.
+ * Returns the sorted pages of the listed incidents.
  * @param {Page} page
  */
-const incidentsOn = (page, mark = "") =>
+const incidentsOn = (page) =>
   page.getByRole("navigation", { name: text("en", "page.on-call.list") })
-    .getByRole("link", { name: mark })
+    .getByRole("link")
     .evaluateAll((links) => links.map((link) => link.getAttribute("href")).sort());
 
 for (const { release, text: html } of recorded("incident.html")) {
@@ -86,12 +86,6 @@ for (const { release, text: json } of recorded("incident-link.json")) {
 // The course's incidents may get other scripts, goals and choices, so only the verdict is checked.
 for (const { release, text: json } of recorded("on-call.json")) {
   const { storage, solved } = JSON.parse(json);
-  test(`incidents solved in ${release} are marked in the list @ci`, async ({ page, site }) => {
-    await restoreStorage({ page, site }, storage);
-    await page.goto(`${site.url}en/on-call.html`);
-    await expect.poll(() => incidentsOn(page, text("en", "page.on-call.solved"))).toEqual(solved);
-  });
-
   test(`incidents with a fix saved by ${release} open as solved`, async ({ page, site }) => {
     test.slow();
     await restoreStorage({ page, site }, storage);

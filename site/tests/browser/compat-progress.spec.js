@@ -32,44 +32,58 @@ async function merge(page) {
   await page.reload();
 }
 
-for (const { release, text: json } of recorded("progress-file.json")) {
-  test(`a progress file saved by ${release} loads whole @ci`, async ({ page, site }) => {
-    const { work, learner } = JSON.parse(json);
-    await page.goto(site.url + PAGE);
-    await loadFile(page, json);
-    if (learner) await expect(page.getByRole("heading", { name: learner })).toBeVisible();
-    await expect(page.getByText(pattern("en", "progress.file.unknown"))).toHaveCount(0);
-    await merge(page);
-
-    // The "verified" marks reset with each build.
-    delete work.progress.build;
-    delete work.progress.proved;
-    expect(JSON.parse(await saveFile(page)).work).toMatchObject(work);
-  });
+/** Clears the storage and leaves the page, so that the next visit is a first one. */
+async function startAfresh(page) {
+  await page.evaluate(() => localStorage.clear());
+  await page.goto("about:blank");
 }
 
-for (const { release, text: json } of recorded("learner.json")) {
-  test(`the name typed in ${release} goes into the next file @ci`, async ({ page, site }) => {
-    const { storage, learner } = JSON.parse(json);
-    await restoreStorage({ page, site }, storage);
-    await page.goto(site.url + PAGE);
-    expect(JSON.parse(await saveFile(page)).learner).toBe(learner);
-    await expect(nameField(page)).toHaveValue(learner);
-  });
-}
+test("the progress files and the name of each release load @ci", async ({ page, site }) => {
+  for (const { release, text: json } of recorded("progress-file.json")) {
+    await test.step(`a progress file saved by ${release} loads whole`, async () => {
+      const { work, learner } = JSON.parse(json);
+      await page.goto(site.url + PAGE);
+      await loadFile(page, json);
+      if (learner) await expect(page.getByRole("heading", { name: learner })).toBeVisible();
+      await expect(page.getByText(pattern("en", "progress.file.unknown"))).toHaveCount(0);
+      await merge(page);
+
+      // The "verified" marks reset with each build.
+      delete work.progress.build;
+      delete work.progress.proved;
+      expect(JSON.parse(await saveFile(page)).work).toMatchObject(work);
+      await startAfresh(page);
+    });
+  }
+
+  for (const { release, text: json } of recorded("learner.json")) {
+    await test.step(`the name typed in ${release} goes into the next file`, async () => {
+      const { storage, learner } = JSON.parse(json);
+      await restoreStorage({ page, site }, storage);
+      await page.goto(site.url + PAGE);
+      expect(JSON.parse(await saveFile(page)).learner).toBe(learner);
+      await expect(nameField(page)).toHaveValue(learner);
+      await startAfresh(page);
+    });
+  }
+
+  for (const { release, text: json } of recorded("frame-work.json")) {
+    await test.step(`a file that embed.html saved in ${release} loads`, async () => {
+      const { path, file } = JSON.parse(json);
+      await page.goto(site.url + path);
+      await page.locator("footer input[type=file]")
+        .setInputFiles({ name: "work.json", mimeType: "text/plain", buffer: Buffer.from(file) });
+      await expect(page.locator("klog-playground")).toHaveJSProperty("state", "solved");
+      await startAfresh(page);
+    });
+  }
+});
 
 for (const { release, text: json } of recorded("frame-work.json")) {
-  const { path, storage, file } = JSON.parse(json);
+  const { path, storage } = JSON.parse(json);
   test(`an exercise of embed.html solved in ${release} opens as solved`, async ({ page, site }) => {
     await restoreStorage({ page, site }, storage);
     await page.goto(site.url + path);
-    await expect(page.locator("klog-playground")).toHaveJSProperty("state", "solved");
-  });
-
-  test(`a file that embed.html saved in ${release} loads @ci`, async ({ page, site }) => {
-    await page.goto(site.url + path);
-    await page.locator("footer input[type=file]")
-      .setInputFiles({ name: "work.json", mimeType: "text/plain", buffer: Buffer.from(file) });
     await expect(page.locator("klog-playground")).toHaveJSProperty("state", "solved");
   });
 }

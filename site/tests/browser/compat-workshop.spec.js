@@ -1,5 +1,5 @@
-// The workshop programs that a release saved or put into a link still open. scripts/check/compat
-// checks the judge's verdicts. See site/docs/compatibility.md.
+// The workshop programs that a release saved still open. compat.spec.js checks the solved marks and
+// the share links, and scripts/check/compat the judge's verdicts. See site/docs/compatibility.md.
 
 import { expect } from "@playwright/test";
 
@@ -9,15 +9,7 @@ import { LEVELS, openLevel, solutionOf } from "../support/level.js";
 import { record, recorded, recording } from "../support/releases.js";
 
 for (const { release, text: json } of recorded("workshop.json")) {
-  const { storage, levels, shared } = JSON.parse(json);
-  test(`levels solved in ${release} are marked in the list @ci`, async ({ page, site }) => {
-    await restoreStorage({ page, site }, storage);
-    await page.goto(`${site.url}en/workshop.html`);
-    const solved = () => page.locator(".levels a.is-solved")
-      .evaluateAll((links) => links.map((link) => link.getAttribute("href")).sort());
-    await expect.poll(solved).toEqual(levels.map(({ name }) => name).sort());
-  });
-
+  const { storage, levels } = JSON.parse(json);
   test(`each level has the programs saved by ${release}`, async ({ page, site }) => {
     await restoreStorage({ page, site }, storage);
     for (const { name, program, held, replaced } of levels) {
@@ -28,11 +20,6 @@ for (const { release, text: json } of recorded("workshop.json")) {
       await expect.poll(() => page.locator(".other-scripts pre").allTextContents(), name)
         .toEqual([held, replaced]);
     }
-  });
-
-  test(`a program shared by ${release} opens @ci`, async ({ page, site }) => {
-    const { editor } = await openLevel(page, site.url + shared.path);
-    await expect(editor).toHaveValue(shared.program);
   });
 }
 

@@ -9,43 +9,109 @@ import {
 } from "../support/compat.js";
 import { built, courseOf, marked, savedOf } from "../support/deploy.js";
 import { guideOf } from "../support/guide.js";
+import { openLevel } from "../support/level.js";
 import { pattern, text } from "../support/messages.js";
 import { PARTS, cacheNames, footOf, isSaved, keptBytes, test } from "../support/offline.js";
 import { openLesson, openPlayground } from "../support/playground.js";
 import { recorded } from "../support/releases.js";
 import { runDemos } from "../support/use.js";
 
-for (const { release, text: json } of recorded("local-storage.json")) {
-  const tag = release === "v1" ? "@ci" : [];
-  test(`answers saved by ${release} are right, and its guesses are there`, { tag },
+/** Replaces all of the storage, from a file of the site that runs no script. */
+async function replaceStorage({ page, site }, storage) {
+  await page.goto(`${site.url}favicon.svg`);
+  await page.evaluate((items) => {
+    localStorage.clear();
+    Object.assign(localStorage, items);
+  }, storage);
+}
+
+/** Returns the sorted targets of some links. */
+const targetsOf = (links) =>
+  links.evaluateAll((all) => all.map((link) => link.getAttribute("href")).sort());
+
+async function expectAnswers({ page, site }, json) {
+  const storage = JSON.parse(json);
+  const { answers, guesses } = JSON.parse(storage["kaen-log /"]);
+  await replaceStorage({ page, site }, storage);
+  for (const key of Object.keys({ ...answers, ...guesses }).sort()) {
+    const [name, id] = key.split("#");
+    if (!page.url().endsWith(`/${name}.html`)) await page.goto(`${site.url}en/${name}.html`);
+    await unfold(page);
+    if (key in answers) {
+      await expect(page.locator(`#quiz-${id}`).getByRole("status"))
+        .toContainText(text("en", "quiz.right"));
+    } else {
+      await expect(page.locator(`#predict-${id}`).getByLabel(text("en", "predict.guess")))
+        .toHaveValue(guesses[key].guess);
+    }
+  }
+}
+
+const [firstAnswers, ...laterAnswers] = recorded("local-storage.json");
+
+test("the answers and solved marks of each release are shown @ci", async ({ page, site }) => {
+  await test.step(`answers saved by ${firstAnswers.release} are right`, async () => {
+    await expectAnswers({ page, site }, firstAnswers.text);
+  });
+
+  for (const { release, text: json } of recorded("route.json")) {
+    await test.step(`lessons solved in ${release} are marked on the route`, async () => {
+      const { storage, solved } = JSON.parse(json);
+      await replaceStorage({ page, site }, storage);
+      await page.goto(`${site.url}en/`);
+      await expect.poll(() => lessonsOn(page, text("en", "route.solved"))).toEqual(solved);
+    });
+  }
+
+  for (const { release, text: json } of recorded("on-call.json")) {
+    await test.step(`incidents solved in ${release} are marked in the list`, async () => {
+      const { storage, solved } = JSON.parse(json);
+      await replaceStorage({ page, site }, storage);
+      await page.goto(`${site.url}en/on-call.html`);
+      const links = page.getByRole("navigation", { name: text("en", "page.on-call.list") })
+        .getByRole("link", { name: text("en", "page.on-call.solved") });
+      await expect.poll(() => targetsOf(links)).toEqual(solved);
+    });
+  }
+
+  for (const { release, text: json } of recorded("workshop.json")) {
+    await test.step(`levels solved in ${release} are marked in the list`, async () => {
+      const { storage, levels } = JSON.parse(json);
+      await replaceStorage({ page, site }, storage);
+      await page.goto(`${site.url}en/workshop.html`);
+      const links = page.locator(".levels a.is-solved");
+      await expect.poll(() => targetsOf(links)).toEqual(levels.map(({ name }) => name).sort());
+    });
+  }
+});
+
+for (const { release, text: json } of laterAnswers) {
+  test(`answers saved by ${release} are right, and its guesses are there`,
     async ({ page, site }) => {
-      const storage = JSON.parse(json);
-      const { answers, guesses } = JSON.parse(storage["kaen-log /"]);
-      await restoreStorage({ page, site }, storage);
-      for (const key of Object.keys({ ...answers, ...guesses }).sort()) {
-        const [name, id] = key.split("#");
-        if (!page.url().endsWith(`/${name}.html`)) await page.goto(`${site.url}en/${name}.html`);
-        await unfold(page);
-        if (key in answers) {
-          await expect(page.locator(`#quiz-${id}`).getByRole("status"))
-            .toContainText(text("en", "quiz.right"));
-        } else {
-          await expect(page.locator(`#predict-${id}`).getByLabel(text("en", "predict.guess")))
-            .toHaveValue(guesses[key].guess);
-        }
-      }
+      await expectAnswers({ page, site }, json);
     });
 }
 
-for (const { release, text: json } of recorded("scripts.json")) {
-  const { storage, saved, shared } = JSON.parse(json);
-  test(`scripts saved or shared by ${release} open @ci`, async ({ page, site }) => {
-    await restoreStorage({ page, site }, storage);
-    for (const place of [...saved, shared]) {
-      await expect((await openPlace({ page, site }, place)).script).toHaveValue(place.script);
-    }
-  });
-}
+test("the scripts and programs of each release open @ci", async ({ page, site }) => {
+  for (const { release, text: json } of recorded("scripts.json")) {
+    await test.step(`scripts saved or shared by ${release} open`, async () => {
+      const { storage, saved, shared } = JSON.parse(json);
+      await replaceStorage({ page, site }, storage);
+      for (const place of [...saved, shared]) {
+        await expect((await openPlace({ page, site }, place)).script).toHaveValue(place.script);
+      }
+    });
+  }
+
+  for (const { release, text: json } of recorded("workshop.json")) {
+    await test.step(`a program shared by ${release} opens`, async () => {
+      const { shared } = JSON.parse(json);
+      await replaceStorage({ page, site }, {});
+      const { editor } = await openLevel(page, site.url + shared.path);
+      await expect(editor).toHaveValue(shared.program);
+    });
+  }
+});
 
 test("the work on a preset opens after its script has changed", async ({ page, site }) => {
   const mine = "send mine\n";
@@ -72,13 +138,6 @@ test("a link that calls an example shop-NAME opens it", async ({ page, site }) =
 });
 
 for (const { release, text: json } of recorded("route.json")) {
-  test(`lessons solved in ${release} are marked on the route @ci`, async ({ page, site }) => {
-    const { storage, solved } = JSON.parse(json);
-    await restoreStorage({ page, site }, storage);
-    await page.goto(`${site.url}en/`);
-    await expect.poll(() => lessonsOn(page, text("en", "route.solved"))).toEqual(solved);
-  });
-
   test(`the solutions saved by ${release} still solve their exercises`, async ({ page, site }) => {
     test.slow();
     const { storage, solved } = JSON.parse(json);

@@ -46,21 +46,6 @@ test("paper has the whole stage, an unseen lesson's too, and no answer before th
     await expect(unseen).not.toHaveAttribute("data-heard");
   });
 
-test("paper has no later step's words, and no transcript, before the guess @ci",
-  async ({ page, site }) => {
-    const { element } = await openLesson({ page, site },
-      lesson('loading="eager" views="picture transcript"',
-        '<p slot="step" data-run="fetch 0"><b>Fetch</b> Both teas.</p>'));
-    await expect(element.locator(".canvas")).toBeVisible();
-    const spoilers = [element.locator(".guide-note").last(), element.locator(".card.paper")];
-    await usePrintStyles(page);
-    for (const spoiler of spoilers) await expect(spoiler).toBeHidden();
-    await page.emulateMedia({ media: "screen" });
-    await element.getByRole("button", { name: "Two" }).click();
-    await usePrintStyles(page);
-    for (const spoiler of spoilers) await expect(spoiler).toBeVisible({ timeout: 20_000 });
-  });
-
 test("a poster shows from before the views until the engine draws", async ({ page, site }) => {
   const views = gate();
   site.spoil(/klog-views/, views.hold);

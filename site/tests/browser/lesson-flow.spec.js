@@ -7,13 +7,12 @@ import { guideOf } from "../support/guide.js";
 import { expectUncovered } from "../support/in-view.js";
 import { text } from "../support/messages.js";
 import { pagesWith } from "../support/pages.js";
-import { openLesson, playgroundOf } from "../support/playground.js";
-import { SLIDER_LESSON } from "../support/slider.js";
+import { playgroundOf } from "../support/playground.js";
 
 const PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 768 };
 const WHOLE = { ratio: 0.99 };
-const BASICS = ["primer", "09-partitions", "05-offsets", "10-groups", "04-fetch"];
+const LATER_BASICS = ["09-partitions", "05-offsets", "10-groups", "04-fetch"];
 
 test.use({ reducedMotion: "reduce", viewport: LAPTOP });
 
@@ -51,35 +50,74 @@ test("the transport and the slider show in their turn, and move nothing @ci @fir
     await expect(timeline).toBeFocused();
   });
 
-test("an author's lesson has its transport and its slider from the start @ci",
-  async ({ page, site }) => {
-    const { button } = await openLesson({ page, site },
-      SLIDER_LESSON.replace("setup=", 'layout="lesson" loading="eager" setup='));
-    await expect(button("player.play")).toBeEnabled();
-    await expect(button("slider.unlock")).toBeVisible();
+/** Presses every step of the open lesson at once, and expects each note and term to show. */
+async function readEveryNote(page) {
+  for (const each of await page.locator("main > .part ol.guide").all()) {
+    const { list, steps, sentence, play } = guideOf(page, await each.getAttribute("data-player"));
+    await expect(list.locator(".guide-note").filter({ visible: true })).toHaveCount(0);
+    for (const index of (await steps.all()).keys()) await play(index);
+    // The last note is under the picture, and the others are in the list.
+    const notes = list.locator(".guide-note > p:last-child");
+    await expect(sentence).toContainText(await notes.last().textContent());
+    const count = await steps.count();
+    await expect(notes).toHaveCount(count);
+    for (let i = 0; i < count - 1; i++) await expect(notes.nth(i)).toBeVisible();
+  }
+  const terms = page.locator("main > .has-steps > .words a.term"
+    + ":not(.note *, .program *, [data-under-picture] *)");
+  await expect(terms.filter({ visible: false })).toHaveText([]);
+}
+
+/** Goes to the primer's exercise, and plays its first move by keyboard. */
+async function tabIntoExercise({ page, site }, viewport) {
+  await page.setViewportSize(viewport);
+  await page.goto(`${site.url}en/primer.html#exercise`);
+  const { element, button, status } = playgroundOf(page.locator("[goal]"));
+  await expect(status).toHaveText(text("en", "play.your-move"));
+  await page.locator("main > .part .quiz button").last().focus();
+  await button("play.poll").evaluate((poll) => poll.scrollIntoView({ block: "end" }));
+  await expectUncovered(button("play.poll"));
+  for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  await expect(status).toContainText("Not solved");
+  await expect(button("play.poll")).toBeFocused();
+  await expectUncovered(button("play.poll"));
+  await expect(element.locator("[part=picture]")).toBeInViewport(WHOLE);
+}
+
+test("the primer shows its folds, its notes and its exercise @ci", async ({ page, site }) => {
+  await open({ page, site });
+
+  await test.step("one button opens and closes all folds", async () => {
+    const [folds, opened] = [page.locator(".fold"), page.locator(".fold[open]")];
+    await expect(opened).toHaveCount(0);
+    await page.getByRole("button", { name: "Open all" }).press("Enter");
+    await expect(opened).toHaveCount(await folds.count());
+    await expect(page.getByRole("button", { name: "Close all" })).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(opened).toHaveCount(0);
   });
 
-for (const name of BASICS) {
+  await test.step("a reader who presses each step at once can read every note and term",
+    async () => {
+      await readEveryNote(page);
+    });
+
+  await test.step("on a phone, Tab shows an exercise's picture with its controls", async () => {
+    await tabIntoExercise({ page, site }, PHONE);
+  });
+});
+
+for (const name of LATER_BASICS) {
   test(`${name}: a reader who presses each step at once can read every note and term`,
-    { tag: name === "primer" ? "@ci" : [] }, async ({ page, site }) => {
+    async ({ page, site }) => {
       await open({ page, site }, `en/${name}.html`);
-      for (const each of await page.locator("main > .part ol.guide").all()) {
-        const { list, steps, sentence, play } =
-          guideOf(page, await each.getAttribute("data-player"));
-        await expect(list.locator(".guide-note").filter({ visible: true })).toHaveCount(0);
-        for (const index of (await steps.all()).keys()) await play(index);
-        // The last note is under the picture, and the others are in the list.
-        const notes = list.locator(".guide-note > p:last-child");
-        await expect(sentence).toContainText(await notes.last().textContent());
-        const count = await steps.count();
-        await expect(notes).toHaveCount(count);
-        for (let i = 0; i < count - 1; i++) await expect(notes.nth(i)).toBeVisible();
-      }
-      const terms = page.locator("main > .has-steps > .words a.term"
-        + ":not(.note *, .program *, [data-under-picture] *)");
-      await expect(terms.filter({ visible: false })).toHaveText([]);
+      await readEveryNote(page);
     });
 }
+
+test("at 1366 px, Tab shows an exercise's picture with its controls", async ({ page, site }) => {
+  await tabIntoExercise({ page, site }, LAPTOP);
+});
 
 test("after a switch, the list says once which notes are older", async ({ page, site }) => {
   const { list, steps, play } = await open({ page, site }, "en/03-produce.html");
@@ -136,38 +174,9 @@ test.describe("on a phone", () => {
   });
 });
 
-for (const viewport of [LAPTOP, PHONE]) {
-  test(`at ${viewport.width} px, Tab shows an exercise's picture with its controls @ci`,
-    async ({ page, site }) => {
-      await page.setViewportSize(viewport);
-      await page.goto(`${site.url}en/primer.html#exercise`);
-      const { element, button, status } = playgroundOf(page.locator("[goal]"));
-      await expect(status).toHaveText(text("en", "play.your-move"));
-      await page.locator("main > .part .quiz button").last().focus();
-      await button("play.poll").evaluate((poll) => poll.scrollIntoView({ block: "end" }));
-      await expectUncovered(button("play.poll"));
-      for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
-      await expect(status).toContainText("Not solved");
-      await expect(button("play.poll")).toBeFocused();
-      await expectUncovered(button("play.poll"));
-      await expect(element.locator("[part=picture]")).toBeInViewport(WHOLE);
-    });
-}
-
-test("one button opens and closes all folds @ci", async ({ page, site }) => {
-  await open({ page, site });
-  const [folds, opened] = [page.locator(".fold"), page.locator(".fold[open]")];
-  await expect(opened).toHaveCount(0);
-  await page.getByRole("button", { name: "Open all" }).press("Enter");
-  await expect(opened).toHaveCount(await folds.count());
-  await expect(page.getByRole("button", { name: "Close all" })).toBeFocused();
-  await page.keyboard.press("Enter");
-  await expect(opened).toHaveCount(0);
-});
-
-for (const [name, demo] of [["03-produce", "produce"], ["07-idem", "dedup"],
-  ["recovery", "recovery"]]) {
-  test(`${name} runs its whole demo outside the folds @ci`, async ({ page, site }) => {
+// questions.spec.js checks the same in 03-produce.
+for (const [name, demo] of [["07-idem", "dedup"], ["recovery", "recovery"]]) {
+  test(`${name} runs its whole demo outside the folds`, async ({ page, site }) => {
     await page.goto(`${site.url}${name}.html`);
     const { run, status } = demoOf(page.locator("main > .part klog-demo:not([section])"), "th");
     await run.click();

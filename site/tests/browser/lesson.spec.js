@@ -9,45 +9,6 @@ import { usePrintStyles } from "../support/print.js";
 
 const TWICE = 'controls="retry share" script="send tea --drop ack" goal="expect log=tea,tea"';
 
-test("an exercise has feedback, hints and a solution that keeps the reader's script @ci",
-  async ({ page, site }) => {
-    const play = await openLesson({ page, site }, `
-      <klog-playground setup="send tea --drop ack" commands="resend wait" solution="resend"
-        goal="expect log=tea,tea # Only one tea so far.">
-        <p slot="task">Get tea in twice.</p><p slot="explanation">A retry looks new.</p>
-        <details><p slot="hint">First.</p><p slot="hint">Second.</p></details>
-      </klog-playground>`);
-    const [task, help, setup] = ["task", "help", "setup"]
-      .map((part) => play.element.locator(`[part=${part}]`));
-    await expect(task).toHaveText("Get tea in twice.");
-    await expect(setup).toHaveText("send tea --drop ack");
-    await expect(play.element.locator(".ui")).not.toContainText(/log end|expect|First|retry looks/);
-
-    await play.script.fill("send tea\n");
-    await expect(play.status).toContainText("Line 2: send is not allowed");
-    await play.script.fill("wait 1s\n");
-    await expect(play.status).toHaveText("Not solved yet: Only one tea so far.");
-    await expect(play.button("play.send")).toHaveCount(0);
-    await expect(play.button("play.wait")).toBeEnabled();
-    await help.getByRole("button", { name: "Hint 1 of 2" }).click();
-    await expect(help).toContainText("First.");
-    await expect(help).not.toContainText("Second.");
-
-    await play.button("play.show-solution").click();
-    await expect(help).toContainText("A retry looks new.");
-    await play.button("play.play-solution").click();
-    await expect(play.status).toHaveText(play.t("play.solution-shown"));
-    expect(await play.element.evaluate(({ state }) => state)).toBe("own");
-    await play.button("play.leave-solution").click();
-    await expect(play.script).toHaveValue("wait 1s\n");
-    await play.button("play.play-solution").click();
-    await page.reload();
-    await expect(play.script).toHaveValue("wait 1s\n");
-    await play.press("retry");
-    await expect(play.status).toHaveText(play.t("play.solved"));
-    await expect(help).toContainText("A retry looks new.");
-  });
-
 test("a step that is pressed before the engine has loaded plays only up to its end",
   async ({ page, site }) => {
     await page.emulateMedia({ reducedMotion: "reduce" });

@@ -18,8 +18,8 @@ async function lookUpFlag(page) {
   await expect(page.getByRole("cell", { name: "--advertise" })).toBeInViewport();
 }
 
-test("the header leads to the manual, which has a sidebar and a search @ci",
-  async ({ page, site }) => {
+test("the course leads to the manual and the downloads @ci", async ({ page, site }) => {
+  await test.step("the header leads to the manual, which has a sidebar and a search", async () => {
     const logged = listen(page);
     await page.goto(`${site.url}glossary.html`);
     await page.locator("summary", { hasText: text("th", "page.more") }).click();
@@ -32,14 +32,16 @@ test("the header leads to the manual, which has a sidebar and a search @ci",
     expect(logged).toEqual([]);
   });
 
-test("a lesson's program leads to klog's source @ci", async ({ page, site }) => {
-  await page.goto(`${site.url}en/primer.html#code-readers`);
-  await page.getByText(text("en", "page.program.run")).click();
-  await expect(page.getByRole("link", { name: text("en", "page.program.ownKafka") })).toBeVisible();
-  await page.getByRole("link", { name: text("en", "page.program.getKlog") }).click();
-  const download = page.waitForEvent("download");
-  await page.getByRole("link", { name: "klog-source.zip" }).click();
-  expect(await (await download).failure()).toBeNull();
+  await test.step("a lesson's program leads to klog's source", async () => {
+    await page.goto(`${site.url}en/primer.html#code-readers`);
+    await page.getByText(text("en", "page.program.run")).click();
+    await expect(page.getByRole("link", { name: text("en", "page.program.ownKafka") }))
+        .toBeVisible();
+    await page.getByRole("link", { name: text("en", "page.program.getKlog") }).click();
+    const download = page.waitForEvent("download");
+    await page.getByRole("link", { name: "klog-source.zip" }).click();
+    expect(await (await download).failure()).toBeNull();
+  });
 });
 
 fromDisk("the zip has the manual with its search", async ({ page, disk }) => {

@@ -1,4 +1,5 @@
 // Step-through pictures: their steps, their buttons and keys, and their layout.
+// questions.spec.js steps through one by keyboard.
 
 import { expect } from "@playwright/test";
 
@@ -26,34 +27,6 @@ async function walk({ next, steps }, look) {
   }
   return seen;
 }
-
-test("the keyboard goes forwards and backwards @ci", async ({ page, site }) => {
-  await page.setViewportSize({ width: 1280, height: 1100 });
-  const { image, status, counter, next, back, first, last, steps } =
-    await openPicture({ page, site }, "th", "batch");
-  await expect(status).toContainText(counter(1));
-  await next.focus();
-  // All of it must be in view, or a step would scroll.
-  await image.evaluate((svg) => svg.scrollIntoView({ block: "center" }));
-  const before = await image.boundingBox();
-  for (const [key, step] of [["End", steps], ["ArrowRight", steps], ["ArrowLeft", steps - 1],
-    ["Home", 1], ["ArrowLeft", 1], ["ArrowRight", 2], ["Enter", 3], ["End", steps],
-    ["Enter", steps]]) {
-    await page.keyboard.press(key);
-    await expect(status).toContainText(counter(step));
-    await expect(next).toBeFocused();
-  }
-  expect((await image.boundingBox()).y).toBeCloseTo(before.y, 0);
-  await expect(next).toHaveAttribute("aria-disabled", "true");
-  await page.keyboard.press("Shift+Tab");
-  await page.keyboard.press("Space");
-  await expect(status).toContainText(counter(steps - 1));
-  await first.press("Enter");
-  await expect(status).toContainText(counter(1));
-  await expect(back).toHaveAttribute("aria-disabled", "true");
-  await last.press("Enter");
-  await expect(status).toContainText(counter(steps));
-});
 
 for (const still of [false, true]) {
   test(still ? "nothing moves with reduced motion" : "only a step forward moves shapes",

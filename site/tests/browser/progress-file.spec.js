@@ -45,20 +45,6 @@ test("one file carries a solved incident to another path, the zip and the single
     }
   });
 
-test("the summary knows the right answers @ci", async ({ page }) => {
-  const guesses = JSON.parse(storedBy("guesses.json")["kaen-log /"]).answers;
-  const quizzes = JSON.parse(JSON.parse(recorded("local-storage.json")[0].text)["kaen-log /"]);
-  const answers = { ...quizzes.answers, ...guesses };
-  await restoreStorage({ page, site }, { "kaen-log /": JSON.stringify({ answers }) });
-  await page.goto(`${site.url}en/glossary.html`);
-  await loadProgress(page, "mine.json", (await save(page)).data);
-  const count = Object.keys(answers).filter((id) => !id.startsWith("guess#")).length;
-  await expect(panelOf(page)).toContainText(t("progress.file.answers", { right: count, count }));
-  const matches = [...(await panelOf(page).innerText()).matchAll(/(\d+) matched/g)];
-  expect(matches.reduce((sum, [, right]) => sum + Number(right), 0))
-    .toBe(Object.keys(answers).length - count);
-});
-
 test("a file's text stays text, and a bad file changes nothing", async ({ page }) => {
   const markup = "<img src=x><u>tea";
   const file = formatFile({ savedAt: new Date(),

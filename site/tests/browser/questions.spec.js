@@ -3,9 +3,10 @@
 import { expect } from "@playwright/test";
 
 import { chapterOn, openChapter, unfold } from "../support/chapter.js";
-import { identical, test } from "../support/fixture.js";
+import { demoOf, identical, saveData, test } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { pagesWith } from "../support/pages.js";
+import { pictureOf } from "../support/pictures.js";
 import { gate, missing } from "../support/server.js";
 
 const WRONG = "987654321";
@@ -56,9 +57,12 @@ test("a question explains each answer, and has one right answer", async ({ page,
   }
 });
 
-test("a question works by keyboard, and announces its result once @ci",
-  async ({ page, site }) => {
-    const { radios, check, status } = (await openChapter({ page, site }, "th")).quiz();
+test("a chapter's question, picture and demo work @ci", async ({ page, site }) => {
+  await saveData(page); // only the demo needs the engine
+  const chapter = await openChapter({ page, site }, "th");
+
+  await test.step("a question works by keyboard, and announces its result once", async () => {
+    const { radios, check, status } = chapter.quiz();
     await check.press("Enter");
     await expect(status).toHaveText(text("th", "quiz.choose"));
     await expect(radios.first()).toBeFocused();
@@ -73,6 +77,44 @@ test("a question works by keyboard, and announces its result once @ci",
     await expect(check).toBeFocused();
     expect(await announced()).toBe(1);
   });
+
+  await test.step("the keyboard goes forwards and backwards through a picture", async () => {
+    await page.setViewportSize({ width: 1280, height: 1100 });
+    const { image, status, counter, next, back, first, last, steps } =
+      await pictureOf(page.locator('[data-picture="produce#batch"]'), "th");
+    await expect(status).toContainText(counter(1));
+    await next.focus();
+    // All of it must be in view, or a step would scroll.
+    await image.evaluate((svg) => svg.scrollIntoView({ block: "center" }));
+    const before = await image.boundingBox();
+    for (const [key, step] of [["End", steps], ["ArrowRight", steps], ["ArrowLeft", steps - 1],
+      ["Home", 1], ["ArrowLeft", 1], ["ArrowRight", 2], ["Enter", 3], ["End", steps],
+      ["Enter", steps]]) {
+      await page.keyboard.press(key);
+      await expect(status).toContainText(counter(step));
+      await expect(next).toBeFocused();
+    }
+    expect((await image.boundingBox()).y).toBeCloseTo(before.y, 0);
+    await expect(next).toHaveAttribute("aria-disabled", "true");
+    await page.keyboard.press("Shift+Tab");
+    await page.keyboard.press("Space");
+    await expect(status).toContainText(counter(steps - 1));
+    await first.press("Enter");
+    await expect(status).toContainText(counter(1));
+    await expect(back).toHaveAttribute("aria-disabled", "true");
+    await last.press("Enter");
+    await expect(status).toContainText(counter(steps));
+  });
+
+  await test.step("the whole demo runs outside the folds", async () => {
+    await page.locator("details.fold").evaluateAll((folds) => {
+      for (const fold of folds) fold.open = false;
+    });
+    const { run, status } = demoOf(page.locator("main > .part klog-demo:not([section])"), "th");
+    await run.click();
+    await expect(status).toHaveText(identical("th", "produce"));
+  });
+});
 
 test("the engine checks every prediction, and agrees with the page's answer",
   async ({ page, site }) => {

@@ -20,8 +20,8 @@ const fillStorage = (page) => page.addInitScript(() => {
   };
 });
 
-test("a solved incident outlives a second tab and a reworded goal @ci",
-  async ({ page, site, context }) => {
+test("a second tab loses none of the reader's work @ci", async ({ page, site, context }) => {
+  await test.step("a solved incident outlives a second tab and a reworded goal", async () => {
     const second = await openLesson({ page: await context.newPage(), site }, EXAMPLE);
     await second.element.getByRole("slider").waitFor();
     const { element } = await openLesson({ page, site }, EXAMPLE);
@@ -33,7 +33,31 @@ test("a solved incident outlives a second tab and a reworded goal @ci",
     await expect(element.getByRole("listitem").filter({ hasText: "Reworded" })).toBeVisible();
     await expect.poll(() => element.evaluate(({ result }) => [result?.state, result?.lesson]))
       .toMatchObject(["solved", { replays: 1, hintsOpened: 1 }]);
+    await second.element.page().close();
   });
+
+  await test.step("a link in another tab and an example set the reader's script aside",
+    async () => {
+      const url = `${site.url}en/playground.html`;
+      const [mine, theirs] = [2, 3].map((n) => `config mode=kafka replicas=${n}\nwait 1s\n`);
+      const play = await openPlayground(page, url);
+      const bringBack = async (count) => {
+        await page.reload();
+        await page.getByText(text("en", "play.others", { count })).click();
+        await play.button("play.others.open").first().click();
+        await expect(play.script).toHaveValue(mine);
+      };
+      await play.script.fill(mine);
+      const second = await openPlayground(await context.newPage(), shareLink(url, theirs));
+      await second.button("run.run").click();
+      await expect(second.script).not.toHaveValue(theirs);
+      await second.element.page().close();
+      await bringBack(1);
+      await play.example("growing-lag").click();
+      await expect(play.script).not.toHaveValue(mine);
+      await bringBack(2);
+    });
+});
 
 test("the script of another tab is offered, and switching keeps both",
   async ({ page, site, context }) => {
@@ -69,28 +93,6 @@ test("switching to a script of the other mode keeps that mode's script", async (
   await expect(script).toHaveValue(/theirs/);
   await expect(page.locator(".other-scripts pre")).toHaveText([/mine/, /tea/]);
 });
-
-test("a link in another tab and an example set the reader's script aside @ci",
-  async ({ page, site, context }) => {
-    const url = `${site.url}en/playground.html`;
-    const [mine, theirs] = [2, 3].map((n) => `config mode=kafka replicas=${n}\nwait 1s\n`);
-    const play = await openPlayground(page, url);
-    const bringBack = async (count) => {
-      await page.reload();
-      await page.getByText(text("en", "play.others", { count })).click();
-      await play.button("play.others.open").first().click();
-      await expect(play.script).toHaveValue(mine);
-    };
-    await play.script.fill(mine);
-    const second = await openPlayground(await context.newPage(), shareLink(url, theirs));
-    await second.button("run.run").click();
-    await expect(second.script).not.toHaveValue(theirs);
-    await second.element.page().close();
-    await bringBack(1);
-    await play.example("growing-lag").click();
-    await expect(play.script).not.toHaveValue(mine);
-    await bringBack(2);
-  });
 
 test("an incident says once that it was not saved", async ({ page, site }) => {
   await fillStorage(page);

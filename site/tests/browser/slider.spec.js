@@ -18,30 +18,8 @@ async function open({ page, site }, lesson = SLIDER_LESSON) {
     note: page.locator(".slider-note") };
 }
 
-test("a slider waits for the guess, keeps the saved script, and gives way to a step",
-  async ({ page, site }) => {
-    const { slider, note, cells } = await open({ page, site });
-    const storage = () => page.evaluate(() => JSON.stringify(localStorage));
-    await expect(slider).toBeDisabled();
-    await page.getByRole("button", { name: "Zero" }).click();
-    await page.getByRole("button", { name: "Send", exact: true }).click();
-    await expect.poll(storage).toContain("send tea");
-    const saved = await storage();
-
-    await slider.press("ArrowRight");
-    await expect(slider).toHaveAttribute("aria-valuetext", "3 cups");
-    await expect(note).toHaveText("The log has 3 records.");
-    await expect(cells).toHaveCount(3);
-    expect(await storage()).toBe(saved);
-
-    await page.getByRole("button", { name: /^1? ?Order/ }).click();
-    await expect(slider).toHaveAttribute("aria-valuetext", "2 cups");
-    await expect(note).toBeEmpty();
-    await expect(cells).toHaveCount(1);
-  });
-
-test("a slider moves while the engine loads, and its last value is shown",
-  async ({ page, site }) => {
+test("a slider works in an author's lesson @ci", async ({ page, site }) => {
+  await test.step("it moves while the engine loads, and its last value is shown", async () => {
     const wasm = gate();
     site.spoil(/\.wasm/, wasm.hold);
     const { slider, note } = await open({ page, site });
@@ -54,26 +32,52 @@ test("a slider moves while the engine loads, and its last value is shown",
     await expect(note).toHaveText("The log has one record.");
   });
 
-test("a slider is the last step of a slide, and paper lists its notes", async ({ page, site }) => {
-  const lesson = SLIDER_LESSON.replace("setup=", 'present loading="eager" setup=');
-  const { slider, note } = await open({ page, site }, lesson);
-  const next = page.getByRole("button", { name: text("en", "player.next-step") });
-  for (let presses = 0; presses < 3; presses++) await next.click();
-  await expect(next).toBeDisabled();
-  await slider.press("End");
-  await expect(note).toHaveText("The log has 8 records.");
-  await page.keyboard.press("PageUp");
-  await expect(slider).toBeHidden();
-  await page.emulateMedia({ media: "print" });
-  await expect(page.getByText("2–8 cups: The log has 2–8 records.")).toBeVisible();
+  await test.step("it waits for the guess, keeps the saved script, and gives way to a step",
+    async () => {
+      await page.evaluate(() => localStorage.clear());
+      const { slider, note, cells } = await open({ page, site });
+      const storage = () => page.evaluate(() => JSON.stringify(localStorage));
+      await expect(slider).toBeDisabled();
+      await page.getByRole("button", { name: "Zero" }).click();
+      await page.getByRole("button", { name: "Send", exact: true }).click();
+      await expect.poll(storage).toContain("send tea");
+      const saved = await storage();
+
+      await slider.press("ArrowRight");
+      await expect(slider).toHaveAttribute("aria-valuetext", "3 cups");
+      await expect(note).toHaveText("The log has 3 records.");
+      await expect(cells).toHaveCount(3);
+      expect(await storage()).toBe(saved);
+
+      await page.getByRole("button", { name: /^1? ?Order/ }).click();
+      await expect(slider).toHaveAttribute("aria-valuetext", "2 cups");
+      await expect(note).toBeEmpty();
+      await expect(cells).toHaveCount(1);
+    });
+
+  await test.step("the element explains a mistake in its slider", async () => {
+    await page.evaluate(() => localStorage.clear());
+    await open({ page, site }, SLIDER_LESSON.replace("1..3 8", "1-8"));
+    await expect(page.getByRole("alert")).toContainText('data-values="1-8"');
+  });
+
+  await test.step("it is the last step of a slide, and paper lists its notes", async () => {
+    await page.evaluate(() => localStorage.clear());
+    const lesson = SLIDER_LESSON.replace("setup=", 'present loading="eager" setup=');
+    const { slider, note } = await open({ page, site }, lesson);
+    const next = page.getByRole("button", { name: text("en", "player.next-step") });
+    for (let presses = 0; presses < 3; presses++) await next.click();
+    await expect(next).toBeDisabled();
+    await slider.press("End");
+    await expect(note).toHaveText("The log has 8 records.");
+    await page.keyboard.press("PageUp");
+    await expect(slider).toBeHidden();
+    await page.emulateMedia({ media: "print" });
+    await expect(page.getByText("2–8 cups: The log has 2–8 records.")).toBeVisible();
+  });
 });
 
-test("the element explains a mistake in its slider", async ({ page, site }) => {
-  await open({ page, site }, SLIDER_LESSON.replace("1..3 8", "1-8"));
-  await expect(page.getByRole("alert")).toContainText('data-values="1-8"');
-});
-
-test("in a chapter, Run checks the slider's value until a step plays", async ({ page, site }) => {
+test("in a chapter, Run checks a slider's value until a step plays @ci", async ({ page, site }) => {
   await page.goto(`${site.url}en/13-failures.html`);
   const id = await page.locator("ol:has(.guide-slider)").first().getAttribute("data-player");
   const { element, list, steps, status, play } = guideOf(page, id);
