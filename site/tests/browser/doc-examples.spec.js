@@ -27,14 +27,17 @@ const expectShown = (element, words) =>
   expect(element.getByText(words).filter({ visible: true })).not.toHaveCount(0);
 
 /**
- * Opens an example that loads klog-demo.all.js from its own folder.
+ * Opens a page of examples that each load klog-demo.all.js from their own folder. It keeps one of
+ * their script tags.
  * @param {{ page: Page, other: Site }} given
- * @param {string} html
+ * @param {string[]} examples
  */
-async function openWithOneFile({ page, other }, html) {
+async function openWithOneFile({ page, other }, examples) {
+  const [scriptTag] = examples[0].split("\n");
+  for (const example of examples) expect(example).toContain(scriptTag);
+  const body = examples.join("").replaceAll(scriptTag, "");
   put(other, "klog-demo.all.js", bytesOf("klog-demo.all.js"));
-  await page.goto(put(other, "lesson.html", `<!doctype html><html lang="en">${html}`));
-  return playgroundOf(page.locator("klog-playground"));
+  await page.goto(put(other, "lesson.html", `<!doctype html><html lang="en">${scriptTag}${body}`));
 }
 
 /**
@@ -50,35 +53,40 @@ function logOf(page) {
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
-test("the README's exercise is solved, and its demo runs @ci", async ({ page, site }) => {
-  const { element, press } =
-    await openLesson({ page, site }, exampleIn("README.md", "<klog-playground"));
-  await press("retry");
-  await expect(element).toHaveJSProperty("state", "solved");
-  const { run, status } = elementOn(page);
-  await run.click();
-  await expect(status).toHaveText(identical("en"));
-});
+test("the first examples of the README and the manual work @ci", async ({ page, site, other }) => {
+  await test.step("the README's exercise is solved, and its demo runs", async () => {
+    const { element, press } =
+      await openLesson({ page, site }, exampleIn("README.md", "<klog-playground"));
+    await press("retry");
+    await expect(element).toHaveJSProperty("state", "solved");
+    const { run, status } = elementOn(page);
+    await run.click();
+    await expect(status).toHaveText(identical("en"));
+  });
 
-test("the manual's exercise gives feedback, and is solved @ci", async ({ page, other }) => {
-  const { element, press, status } =
-    await openWithOneFile({ page, other }, exampleIn("site/docs/exercises.md", 'id="power-cut"'));
-  await press("send");
-  await expect(status).toContainText("The tea was only in the page cache.");
-  await press("fsync");
-  await expect(element).toHaveJSProperty("state", "solved");
-  await expectShown(element, "Only fsync moves the record");
-});
+  await openWithOneFile({ page, other }, [
+    exampleIn("site/docs/slides.md", "<section>"),
+    exampleIn("site/docs/exercises.md", 'id="power-cut"'),
+  ]);
 
-test("the manual's slide goes forward and back @ci", async ({ page, other }) => {
-  const { element } =
-    await openWithOneFile({ page, other }, exampleIn("site/docs/slides.md", "<section>"));
-  await element.evaluate((host) => host.next());
-  await expectShown(element, "The ack is lost.");
-  await page.keyboard.press("PageDown");
-  await expectShown(element, "The same order is written again.");
-  expect(await element.evaluate((host) => [host.next(), host.back()])).toEqual([false, true]);
-  await expectShown(element, "The ack is lost.");
+  await test.step("the manual's slide goes forward and back", async () => {
+    const element = page.locator("section klog-playground");
+    await element.evaluate((host) => host.next());
+    await expectShown(element, "The ack is lost.");
+    await page.keyboard.press("PageDown");
+    await expectShown(element, "The same order is written again.");
+    expect(await element.evaluate((host) => [host.next(), host.back()])).toEqual([false, true]);
+    await expectShown(element, "The ack is lost.");
+  });
+
+  await test.step("the manual's exercise gives feedback, and is solved", async () => {
+    const { element, press, status } = playgroundOf(page.locator("#power-cut"));
+    await press("send");
+    await expect(status).toContainText("The tea was only in the page cache.");
+    await press("fsync");
+    await expect(element).toHaveJSProperty("state", "solved");
+    await expectShown(element, "Only fsync moves the record");
+  });
 });
 
 test("the guide's guess is marked, and its step plays", async ({ page, site }) => {

@@ -2,7 +2,6 @@
 
 import { expect } from "@playwright/test";
 
-import { violations } from "../support/axe.js";
 import { elementOn, put, tag, test } from "../support/element.js";
 import { misfits } from "../support/fit.js";
 import { identical } from "../support/fixture.js";
@@ -12,27 +11,6 @@ import { gate } from "../support/server.js";
 import { settled } from "../support/use.js";
 
 /** @import { Page } from "@playwright/test" */
-
-const lang = "th";
-
-test("everything has a name and a role, before a run and after it @ci",
-  async ({ page, write }) => {
-    await write({ lang, tags: tag(`demo="produce" lang="${lang}"`) });
-    const { host, run, reset, status, flags, flag } = elementOn(page, 0, lang);
-    const group = host.getByRole("group").first();
-    await expect(group).toHaveAccessibleName(/produce/);
-    expect(await violations(page)).toEqual([]);
-    await run.click();
-    await expect(status).toHaveText(identical(lang, "produce"));
-    await expect(reset).toBeVisible();
-    await flags.click();
-    for (const name of ["--acks", "--batches", "--truncate-tail", "--now-ms"]) {
-      await expect(flag(name)).toHaveCount(1);
-    }
-    await expect(flag("--batches")).toHaveAccessibleDescription(/64/);
-    await settled(page);
-    expect(await violations(page)).toEqual([]);
-  });
 
 test("a run is announced once", async ({ page, write }) => {
   await write();

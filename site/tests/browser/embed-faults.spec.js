@@ -9,11 +9,13 @@ import { fileURLToPath } from "node:url";
 
 import { expect } from "@playwright/test";
 
-import { FALLBACK, bytesOf, elementOn, fileOf, hear, tag, test } from "../support/element.js";
+import { EVERYTHING, FALLBACK, bare, bytesOf, elementOn, fileOf, hear, put, shared, tag, test }
+  from "../support/element.js";
 import { strict } from "../support/element-rows.js";
 import { identical } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
-import { broken, empty, gate, half, html, missing } from "../support/server.js";
+import { openLesson } from "../support/playground.js";
+import { broken, edited, empty, gate, half, html, missing } from "../support/server.js";
 import { isExhaustive } from "../support/tier.js";
 
 /** @import { Page } from "@playwright/test" */
@@ -177,21 +179,98 @@ const oneLetter = (answer) => {
   return { ...answer, body: Buffer.from(`${text.slice(0, at)}X${text.slice(at + 1)}`) };
 };
 
-test("a byte of the wasm module changed on another origin: refused, and named @ci",
-  async ({ page, other, write }) => {
-    const heard = await hear(page);
-    other.spoil(WASM, oneByte);
-    for (const lang of /** @type {const} */ (["en", "th"])) {
-      await write({ lang, files: `${other.url}embed/`,
-        tags: tag(`demo="recovery" lang="${lang}"`) }, { policy: strict("other")(other.url) });
-      const { host, run, status, alert } = elementOn(page, 0, lang);
-      await run.click();
-      await expect(alert).toContainText(text(lang, "error.integrity", { file: WASM_FILE }));
-      await expect(status).toHaveText(text(lang, "run.failed"));
-      await expect(host.getByText(FALLBACK)).toBeVisible();
-      expect(await heard("error")).toMatchObject([{ code: "integrity" }]);
-    }
+async function expectToRun(page) {
+  const { run, status } = elementOn(page);
+  await run.click();
+  await expect(status).toHaveText(IDENTICAL);
+}
+
+/** Presses Run, and expects an error with all of these messages and no reload. */
+async function expectToFail(page, ...keys) {
+  const { run, host } = elementOn(page);
+  await run.click();
+  for (const key of keys) await expect(host.getByRole("alert")).toHaveText(pattern("en", key));
+  await expect(host.getByRole("button", { name: text("en", "run.reload") })).toHaveCount(0);
+}
+
+async function expectChangedModuleRefused({ page, other, write }, lang) {
+  const heard = await hear(page);
+  other.spoil(WASM, oneByte);
+  await write({ lang, files: `${other.url}embed/`,
+    tags: tag(`demo="recovery" lang="${lang}"`) }, { policy: strict("other")(other.url) });
+  const { host, run, status, alert } = elementOn(page, 0, lang);
+  await run.click();
+  await expect(alert).toContainText(text(lang, "error.integrity", { file: WASM_FILE }));
+  await expect(status).toHaveText(text(lang, "run.failed"));
+  await expect(host.getByText(FALLBACK)).toBeVisible();
+  expect(await heard("error")).toMatchObject([{ code: "integrity" }]);
+}
+
+test("a host that changes, moves or blocks a file is named as the cause @ci", async ({
+  page, site, other, write,
+}) => {
+  const restoreHost = () => {
+    site.mend();
+    site.spoil(EVERYTHING, bare);
+  };
+
+  await test.step("a minified script is refused, and no reload is advised", async () => {
+    restoreHost();
+    site.spoil(/klog-views/, edited(/\n$/, ""));
+    await write();
+    await expectToFail(page, "error.integrity");
   });
+
+  await test.step("a server that does not know .wasm is named as the cause", async () => {
+    restoreHost();
+    site.spoil(/\.wasm$/, (answer) => ({ ...answer, status: 404 }));
+    await write();
+    await expectToFail(page, "error.missing", "error.serve-wasm");
+  });
+
+  await test.step("a script that an optimiser has moved names base, which cures it", async () => {
+    restoreHost();
+    put(site, "cache/min/klog-demo.js", bytesOf("klog-demo.js"));
+    await write({ files: "/cache/min/", sealed: false });
+    await expectToFail(page, "error.missing", "error.set-base");
+    await elementOn(page).set({ base: "/embed/" });
+    await expectToRun(page);
+  });
+
+  await test.step("files that redirect to storage need CORS, and say so", async () => {
+    restoreHost();
+    for (const name of [VIEWS_FILE, fileOf("klog-worker", ".js"), WASM_FILE]) {
+      const location = put(other, `bucket/${name}`, bytesOf(name));
+      site.spoil(new RegExp(name), () => ({ status: 302, headers: { location }, body: "" }));
+    }
+    await write();
+    await expectToFail(page, "error.network");
+    await expect(page.getByRole("alert")).toContainText("CORS");
+    other.spoil(/^\/bucket\//, shared);
+    await expectToRun(page);
+  });
+
+  await test.step("a byte of the wasm module changed on another origin is refused", async () => {
+    restoreHost();
+    await expectChangedModuleRefused({ page, other, write }, "en");
+  });
+
+  const forbidden = (answer) => ({ ...html(answer), status: 403 });
+  for (const [key, fault] of [["blocked", forbidden], ["blocked-html", html]]) {
+    await test.step(`a filter's answer for the engine gives error.${key}`, async () => {
+      site.mend();
+      site.spoil(WASM, fault);
+      const { alert } = await openLesson({ page, site },
+        '<klog-playground preset="retry" loading="eager"></klog-playground>');
+      await expect(alert).toHaveText(pattern("en", `error.${key}`));
+      await expect(alert).toContainText(text("en", "error.blocked-advice"));
+      await expect(alert).not.toContainText("updated");
+    });
+  }
+});
+
+test("a byte of the wasm module changed on another origin: refused, and named in Thai",
+  ({ page, other, write }) => expectChangedModuleRefused({ page, other, write }, "th"));
 
 test("a byte of the views changed on another origin: refused, and named",
   async ({ page, other, write }) => {

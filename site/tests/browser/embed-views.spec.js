@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 
 import { expect } from "@playwright/test";
 
+import { violations } from "../support/axe.js";
 import { golden } from "../support/dist.js";
 import { FALLBACK, elementOn, tag, test } from "../support/element.js";
 import { misfits } from "../support/fit.js";
@@ -32,10 +33,39 @@ async function dumped(host) {
   return Buffer.from(rows.map((row) => row.slice(10, 57)).join("").replaceAll(" ", ""), "hex");
 }
 
-test("an English element shows English, has the Thai a tab away, and returns the Thai @ci",
-  async ({ page, write }) => {
-    await write({ tags: tag('demo="recovery" lang="en"') + tag('demo="recovery" lang="th"') });
-    const { host, run, status, output } = elementOn(page);
+test("a run is shown accessibly, in either language, and with other flags @ci", async ({
+  page, write,
+}) => {
+  const attributes = [
+    'demo="produce" lang="th"',
+    'demo="recovery" lang="en"',
+    'demo="recovery" lang="th"',
+    'demo="dedup" section="resend" seq="3..5"',
+    'demo="dedup" section="resend" lang="en" preview',
+    'demo="dedup" section="resend" lang="en" preview seq="3..4"',
+    'demo="dedup" section="resend" lang="en" resend="false"',
+  ];
+  await write({ lang: "th", tags: attributes.map((each) => tag(each)).join("") });
+
+  await test.step("everything has a name and a role, before a run and after it", async () => {
+    const { host, run, reset, status, flags, flag } = elementOn(page, 0, "th");
+    const group = host.getByRole("group").first();
+    await expect(group).toHaveAccessibleName(/produce/);
+    expect(await violations(page)).toEqual([]);
+    await run.click();
+    await expect(status).toHaveText(identical("th", "produce"));
+    await expect(reset).toBeVisible();
+    await flags.click();
+    for (const name of ["--acks", "--batches", "--truncate-tail", "--now-ms"]) {
+      await expect(flag(name)).toHaveCount(1);
+    }
+    await expect(flag("--batches")).toHaveAccessibleDescription(/64/);
+    await settled(page);
+    expect(await violations(page)).toEqual([]);
+  });
+
+  await test.step("an English element has the Thai a tab away, and returns the Thai", async () => {
+    const { host, run, status, output } = elementOn(page, 1);
     const [english, thai] = ["en", "th"].map((lang) => goldenIn(lang, "recovery.txt"));
     await run.click();
     await expect(status).toHaveText(identical("en", "recovery"));
@@ -50,12 +80,38 @@ test("an English element shows English, has the Thai a tab away, and returns the
       expect(await output.textContent()).toBe(want.toString());
       expect(await host.evaluate(({ result }) => result.text)).toBe(thai.toString());
     }
-    const second = elementOn(page, 1, "th");
+    const second = elementOn(page, 2, "th");
     await second.run.click();
     await expect(second.output).toContainText("scan ไป 6 batch");
     await expect(second.host.getByRole("group", { name: text("th", "demo.language") }))
       .toHaveCount(0);
   });
+
+  await test.step("Watch plays the reader's flags", async () => {
+    const { host, status, tab: tabOf } = elementOn(page, 3, "th");
+    const timeline = host.getByRole("slider", { name: text("th", "player.timeline") });
+    await expect(timeline).toHaveCount(0);
+    await tabOf("watch").click();
+    await expect(status).toHaveText(pattern("th", "demo.own"));
+    await timeline.press("End");
+    await playgroundOf(host, "th").choose("play.tools");
+    await host.getByRole("button", { name: text("th", "player.state") }).click();
+    await expect(host.getByRole("listitem").filter({ hasText: "3..5" }).first()).toBeVisible();
+  });
+
+  await test.step("a preview of other flags is labelled, as is an omitted section", async () => {
+    const [plain, other, off] = [4, 5, 6].map((at) => elementOn(page, at));
+    const label = pattern("en", "demo.preview-of-others", { flags: "--seq=7..9" });
+    await expect(other.host.getByText(label)).toBeVisible();
+    await expect(plain.host.locator("[part=output]")).toBeVisible();
+    await expect(page.getByText(pattern("en", "demo.preview-of-others"))).toHaveCount(1);
+    await other.run.click();
+    await expect(other.host.locator("[part=output]")).toContainText("3..4");
+    await expect(page.getByText(pattern("en", "demo.preview-of-others"))).toHaveCount(0);
+    await off.run.click();
+    await expect(off.status).toContainText(text("en", "demo.detail.left-out"));
+  });
+});
 
 // `source` is the start of the line as the bundle spells it. Its fifth byte becomes "X".
 for (const [pageLang, lang, line, source] of [
@@ -132,20 +188,6 @@ test("the verdict and the hex dump cover the whole output, or only the chosen se
       expect(await dumped(host)).toEqual(want);
       expect(await host.evaluate(({ result }) => result.text)).toBe(file.toString());
     }
-  });
-
-test("Watch plays the reader's flags @ci",
-  async ({ page, write }) => {
-    await write({ lang: "th", tags: tag('demo="dedup" section="resend" seq="3..5"') });
-    const { host, status, tab: tabOf } = elementOn(page, 0, "th");
-    const timeline = host.getByRole("slider", { name: text("th", "player.timeline") });
-    await expect(timeline).toHaveCount(0);
-    await tabOf("watch").click();
-    await expect(status).toHaveText(pattern("th", "demo.own"));
-    await timeline.press("End");
-    await playgroundOf(host, "th").choose("play.tools");
-    await host.getByRole("button", { name: text("th", "player.state") }).click();
-    await expect(host.getByRole("listitem").filter({ hasText: "3..5" }).first()).toBeVisible();
   });
 
 test("an invalid flag opens the panel, and its field gets the error and the focus",

@@ -17,11 +17,18 @@ const wasmFiles = (paths) => paths.filter((path) => path.endsWith(".wasm"));
 
 const lang = "th";
 
-test("all three demos are identical, and the author's text stays until then @ci @firefox",
-  async ({ page, site, write }) => {
-    const seen = await watch(page, site.url);
-    const tags = names.map((name) => tag(`demo="${name}" lang="${lang}"`)).join("");
-    await write({ lang, tags });
+test("demos run on one engine, and leave their page as it was @ci @firefox", async ({
+  page, site, write,
+}) => {
+  const seen = await watch(page, site.url);
+  const heard = await hear(page);
+  await page.addInitScript(() => {
+    Object.defineProperty(document, "atFirst", { value: Object.getOwnPropertyNames(globalThis) });
+  });
+  const tags = names.map((name) => tag(`demo="${name}" lang="${lang}"`)).join("");
+  await write({ lang, tags: tags + tag('demo="recovery" lang="en"') });
+
+  await test.step("all three are identical, and the author's text stays until then", async () => {
     for (const [at, name] of names.entries()) {
       const { host, run, stop, status, alert } = elementOn(page, at, lang);
       await expect(host.getByText(FALLBACK)).toBeVisible();
@@ -33,16 +40,102 @@ test("all three demos are identical, and the author's text stays until then @ci 
       await expect(alert).toBeHidden();
       await expect(host).toContainText("== ");
     }
-    expect(wasmFiles(site.requests)).toHaveLength(1);
-    await expect.poll(() => page.workers()).toHaveLength(1);
-    expect(seen).toEqual([]);
   });
 
-test("attributes set the flags, and Reset restores them",
-  async ({ page, write }) => {
-    const pid = "9223372036854775806";
-    await write({ tags: tag(`demo="dedup" lang="en" pid="${pid}" seq="0..0"`) });
-    const { host, run, reset, flags, status, flag, output } = elementOn(page);
+  await test.step("events, methods and properties: an author runs, waits and reads", async () => {
+    const { host, read } = elementOn(page, names.length);
+    expect(await read("state")).toBe("idle");
+    expect(await read("result")).toBe(null);
+    const ran = await host.evaluate(async (own) => {
+      const run = own.run();
+      const states = [own.state];
+      await run;
+      const { golden, bytes } = own.result;
+      return { states: [...states, own.state], golden, length: bytes.length };
+    });
+    expect(ran).toMatchObject({ golden: true, length: 1505 });
+    expect(ran.states[0]).toMatch(/^(loading|running)$/);
+    expect(ran.states[1]).toBe("same");
+    const runs = names.length + 1; // one for each element
+    expect(await heard("ready")).toHaveLength(runs);
+    expect(await heard("run")).toHaveLength(runs);
+    expect(await heard("result")).toMatchObject(Array(runs).fill({ golden: true, state: "same" }));
+    expect(await heard("error")).toEqual([]);
+    const progress = await heard("progress");
+    const { total } = progress[0] ?? {};
+    expect(progress.at(-1)).toMatchObject({ loaded: total, total });
+    for (const [i, { loaded }] of progress.entries()) {
+      expect(loaded).toBeGreaterThanOrEqual(progress[i - 1]?.loaded ?? 1);
+    }
+    await host.evaluate((element) => element.reset());
+    expect(await read("result")).toBe(null);
+    expect(await read("state")).toBe("idle");
+  });
+
+  await test.step("nothing is left on the global object, in the page or in storage", async () => {
+    const added = await page.evaluate(() => {
+      const first = new Set(Reflect.get(document, "atFirst"));
+      return Object.getOwnPropertyNames(globalThis).filter((name) => !first.has(name)
+        && !name.startsWith("__pw")); // the test driver's own
+    });
+    expect(added).toEqual([]);
+    expect(await page.locator("head > *, body > script").evaluateAll((all) =>
+      all.map((each) => each.outerHTML).filter((each) => !/meta|title|klog-demo\.js/.test(each))))
+      .toEqual([]); // what it needed for a while is gone
+    const stored = await page.evaluate(async () => [
+      ...Object.keys(localStorage), ...Object.keys(window.sessionStorage),
+      ...await caches.keys(), ...await navigator.serviceWorker.getRegistrations(),
+    ]);
+    expect(stored).toEqual([]);
+  });
+
+  expect(wasmFiles(site.requests)).toHaveLength(1);
+  await expect.poll(() => page.workers()).toHaveLength(1);
+  expect(seen).toEqual([]);
+});
+
+test("an author's listeners, attributes, styles and copies take effect @ci", async ({
+  page, site, write,
+}) => {
+  const seen = await watch(page, site.url);
+  const heard = await hear(page);
+  const style = put(site, "lesson/own.css", `
+    klog-demo { --klog-ink: #010203; display: block; outline: 0 solid; }
+    klog-demo::part(run) { color: rgb(4, 5, 6); }
+    klog-demo::part(output) { border-top: 7px solid rgb(7, 8, 9); }
+    klog-demo:state(same) { outline: 3px solid rgb(10, 11, 12); }`);
+  const pid = "9223372036854775806";
+  const tagOfEachStep = [
+    tag('demo="dedup" lang="en" seq="0..1"'),
+    tag(`demo="dedup" lang="en" pid="${pid}" seq="0..0"`),
+    tag('demo="produce"'),
+    tag('demo="produce" lang="en" batches="65"'),
+    tag('demo="recovery" lang="en"'),
+    `<template>${tag('demo="recovery" lang="en"')}</template>
+      <div id=copies><div id=box></div></div>`,
+  ];
+  await write({ head: `<link rel="stylesheet" href="${style}">`, tags: tagOfEachStep.join("") });
+
+  await test.step("cancelling klog-run prevents the run and its downloads", async () => {
+    const { host, run, status, read } = elementOn(page);
+    await host.evaluate((element) => {
+      element.addEventListener("klog-run", (event) => {
+        event.preventDefault();
+        const { options } = /** @type {CustomEvent} */ (event).detail;
+        element.setAttribute("title", `${event.composed} ${event.bubbles} ${options.seq}`);
+      }, { once: true });
+    });
+    await run.click();
+    await expect(host).toHaveAttribute("title", "true true 0..1");
+    expect(await read("state")).toBe("idle");
+    await expect(host.getByText(FALLBACK)).toBeVisible();
+    expect(wasmFiles(site.requests)).toEqual([]);
+    await run.click();
+    await expect(status).toHaveText(pattern("en", "demo.own"));
+  });
+
+  await test.step("attributes set the flags, and Reset restores them", async () => {
+    const { host, run, reset, flags, status, flag, output } = elementOn(page, 1);
     await run.click();
     await expect(status).toHaveText(pattern("en", "demo.own"));
     await flags.click();
@@ -59,10 +152,8 @@ test("attributes set the flags, and Reset restores them",
     await expect(host.getByText(FALLBACK)).toBeVisible();
   });
 
-test("a switch is off for False, 0 and no, and for the property that React sets",
-  async ({ page, write }) => {
-    await write({ tags: tag('demo="produce"') });
-    const { host, set } = elementOn(page);
+  await test.step("a switch is off for False, 0, no and the property that React sets", async () => {
+    const { host, set } = elementOn(page, 2);
     const run = () => host.evaluate(async (element) => {
       const { state, text } = await element.run();
       return [element.truncateTail, state, text.includes("O_APPEND")];
@@ -80,12 +171,8 @@ test("a switch is off for False, 0 and no, and for the property that React sets"
     expect(await run()).toEqual([false, "own", false]);
   });
 
-test("changed attributes apply to the next run; an invalid one is reported, not thrown",
-  async ({ page, site, write }) => {
-    const seen = await watch(page, site.url);
-    const heard = await hear(page);
-    await write({ tags: tag('demo="produce" lang="en" batches="65"') });
-    const { run, status, flag, alert, read, set } = elementOn(page);
+  await test.step("the next run takes changed attributes, and reports invalid ones", async () => {
+    const { run, status, flag, alert, read, set } = elementOn(page, 3);
     await run.click();
     await expect(status).toHaveText(text("en", "demo.invalid", { flag: "--batches" }));
     await expect(flag("--batches")).toHaveAttribute("aria-invalid", "true");
@@ -109,64 +196,58 @@ test("changed attributes apply to the next run; an invalid one is reported, not 
     await run.click();
     await expect(alert).toHaveText(pattern("en", "run.unknown",
       { name: "section", value: "no-such", allowed: "torn-tail, restart" }));
-    expect(seen).toEqual([]);
   });
 
-test("events, methods and properties: an author runs, waits, stops and reads @ci @firefox",
-  async ({ page, site, write }) => {
-    const heard = await hear(page);
-    await write({ tags: tag('demo="recovery" lang="en"') });
-    const { host, read } = elementOn(page);
-    expect(await read("state")).toBe("idle");
-    expect(await read("result")).toBe(null);
-    const ran = await host.evaluate(async (own) => {
-      const run = own.run();
-      const states = [own.state];
-      await run;
-      const { golden, bytes } = own.result;
-      return { states: [...states, own.state], golden, length: bytes.length };
-    });
-    expect(ran).toMatchObject({ golden: true, length: 1505 });
-    expect(ran.states[0]).toMatch(/^(loading|running)$/);
-    expect(ran.states[1]).toBe("same");
-    expect(await heard("ready")).toHaveLength(1);
-    expect(await heard("run")).toHaveLength(1);
-    expect(await heard("result")).toMatchObject([{ golden: true, state: "same" }]);
-    expect(await heard("error")).toEqual([]);
-    const progress = await heard("progress");
-    const { total } = progress[0] ?? {};
-    expect(progress.at(-1)).toMatchObject({ loaded: total, total });
-    for (const [i, { loaded }] of progress.entries()) {
-      expect(loaded).toBeGreaterThanOrEqual(progress[i - 1]?.loaded ?? 1);
+  await test.step("an author's style sheet reaches parts, properties and states", async () => {
+    const { host, run, status, flags, tab } = elementOn(page, 4);
+    await expect(run).toHaveCSS("color", "rgb(4, 5, 6)");
+    await expect(host).toHaveCSS("outline-width", "0px");
+    await run.click();
+    await expect(status).toHaveText(identical("en", "recovery"));
+    await expect(host).toHaveCSS("outline-width", "3px");
+    await expect(host.locator("[part~=output]").first()).toHaveCSS("border-top-width", "7px");
+    await expect(host.locator("[part~=output]").first()).toHaveCSS("color", "rgb(1, 2, 3)");
+    await flags.click();
+    for (const part of ["controls", "buttons", "run", "stop", "reset", "status", "alert", "flags",
+      "fallback", "output", "bytes"]) {
+      await expect(host.locator(`[part~=${part}]`), part).toHaveCount(1);
     }
-    await host.evaluate((element) => element.reset());
-    expect(await read("result")).toBe(null);
-    expect(await read("state")).toBe("idle");
-    expect(wasmFiles(site.requests)).toHaveLength(1);
+    await tab("watch").click();
+    await expect(host.locator("[part~=picture]")).toHaveCount(1);
   });
 
-test("cancelling klog-run prevents the run and its downloads",
-  async ({ page, site, write }) => {
-    await write({ tags: tag('demo="dedup" lang="en" seq="0..1"') });
-    const { host, run, status, read } = elementOn(page);
-    await host.evaluate((element) => {
-      element.addEventListener("klog-run", (event) => {
-        event.preventDefault();
-        const { options } = /** @type {CustomEvent} */ (event).detail;
-        element.setAttribute("title", `${event.composed} ${event.bubbles} ${options.seq}`);
-      }, { once: true });
+  await test.step("cloned, adopted or inside a shadow root, it renders once", async () => {
+    await page.evaluate(() => {
+      const box = document.querySelector("#box");
+      const template = document.querySelector("template");
+      if (!box || !template) throw new Error("no box");
+      const root = box.attachShadow({ mode: "open" });
+      root.append(template.content.cloneNode(true));
+      const element = document.createElement("klog-demo");
+      element.setAttribute("demo", "recovery");
+      box.before(element.cloneNode(true));
+      document.createElement("div").append(element);
+      document.adoptNode(document.implementation.createHTMLDocument().createElement("klog-demo"));
     });
-    await run.click();
-    await expect(host).toHaveAttribute("title", "true true 0..1");
-    expect(await read("state")).toBe("idle");
-    await expect(host.getByText(FALLBACK)).toBeVisible();
-    expect(wasmFiles(site.requests)).toEqual([]);
-    await run.click();
-    await expect(status).toHaveText(pattern("en", "demo.own"));
+    const copies = page.locator("#copies");
+    await expect(copies.locator("klog-demo")).toHaveCount(2);
+    for (const at of [0, 1]) {
+      const { host, run, status } = elementOn(copies, at);
+      await expect(host.getByRole("button", { name: "Run", exact: true })).toHaveCount(1);
+      await run.click();
+      await expect(status).toHaveText(identical("en", "recovery"));
+    }
   });
 
-test("loading decides when to fetch: on a click, near the window, or at once",
-  async ({ page, site, write }) => {
+  expect(seen).toEqual([]);
+});
+
+test("an element's life cycle: loading, the upgrade, a move and removal @ci", async ({
+  page, site, write,
+}) => {
+  const heard = await hear(page);
+
+  await test.step("loading decides when to fetch: on a click, nearby, or at once", async () => {
     const far = '<div class="far"></div>';
     const style = put(site, "lesson/far.css", ".far { height: 9000px }");
     const head = `<link rel="stylesheet" href="${style}">`;
@@ -188,11 +269,12 @@ test("loading decides when to fetch: on a click, near the window, or at once",
     expect(wasmFiles(site.requests)).toHaveLength(2);
   });
 
-test("properties and children that were set before the upgrade are kept",
-  async ({ page, site, write }) => {
+  await test.step("properties and children from before the upgrade are kept", async () => {
     const script = gate();
     site.spoil(/klog-demo\.js$/, script.hold);
-    const coming = write({ tags: "<p id=here></p>" });
+    const coming = write({
+      tags: `${tag('demo="recovery" lang="en"')}<section id=there></section><p id=here></p>`,
+    });
     await page.locator("#here").waitFor({ state: "attached" });
     await page.evaluate((text) => {
       const element = document.createElement("klog-demo");
@@ -202,7 +284,7 @@ test("properties and children that were set before the upgrade are kept",
     }, FALLBACK);
     script.letGo();
     await coming;
-    const { host, run, status, flags, flag } = elementOn(page);
+    const { host, run, status, flags, flag } = elementOn(page, 1);
     await expect(host.getByText(FALLBACK)).toBeVisible();
     expect(await host.evaluate((element) => Object.keys(element))).toEqual([]);
     await expect(host).toHaveAttribute("seq", "0..1");
@@ -213,10 +295,7 @@ test("properties and children that were set before the upgrade are kept",
     await expect(flag("--resend")).not.toBeChecked();
   });
 
-test("a move keeps the result and the run; removal stops the run",
-  async ({ page, site, write }) => {
-    const heard = await hear(page);
-    await write({ tags: `${tag('demo="recovery" lang="en"')}<section id=there></section>` });
+  await test.step("a move keeps the result and the run; removal stops the run", async () => {
     const { host, run, status, read } = elementOn(page);
     await run.click();
     await expect(status).toHaveText(identical("en", "recovery"));
@@ -241,37 +320,14 @@ test("a move keeps the result and the run; removal stops the run",
     await expect.poll(() => page.workers().length).toBe(0);
     expect(await heard("result")).toEqual([]);
   });
+});
 
-test("cloned, adopted or inside a shadow root, it renders once",
-  async ({ page, site, write }) => {
-    const seen = await watch(page, site.url);
-    const template = `<template>${tag('demo="recovery" lang="en"')}</template>`;
-    await write({ tags: `${template}<div id=box></div>` });
-    await page.evaluate(() => {
-      const box = document.querySelector("#box");
-      const template = document.querySelector("template");
-      if (!box || !template) throw new Error("no box");
-      const root = box.attachShadow({ mode: "open" });
-      root.append(template.content.cloneNode(true));
-      const element = document.createElement("klog-demo");
-      element.setAttribute("demo", "recovery");
-      box.before(element.cloneNode(true));
-      document.createElement("div").append(element);
-      document.adoptNode(document.implementation.createHTMLDocument().createElement("klog-demo"));
-    });
-    await expect(page.locator("klog-demo")).toHaveCount(2);
-    for (const at of [0, 1]) {
-      const { host, run, status } = elementOn(page, at);
-      await expect(host.getByRole("button", { name: "Run", exact: true })).toHaveCount(1);
-      await run.click();
-      await expect(status).toHaveText(identical("en", "recovery"));
-    }
-    expect(seen).toEqual([]);
-  });
+test("an author chooses the script, the files' origin and the tag's name @ci", async ({
+  page, site, other, write,
+}) => {
+  const seen = await watch(page, site.url, other.url);
 
-test("two versions on a page: the first stays, and nothing is thrown",
-  async ({ page, site, other, write }) => {
-    const seen = await watch(page, site.url, other.url);
+  await test.step("two versions on a page: the first stays, and nothing is thrown", async () => {
     other.spoil(/klog-demo\.mjs$/, ({ body, ...answer }) => ({ ...answer,
       body: Buffer.from(body.toString().replaceAll('"recovery"', '"another"')) }));
     const again = '<script defer src="../embed/klog-demo.js"></script>';
@@ -285,12 +341,10 @@ test("two versions on a page: the first stays, and nothing is thrown",
     }
     expect(other.requests.filter((path) => !path.endsWith("klog-demo.mjs"))).toEqual([]);
     expect(wasmFiles(site.requests)).toHaveLength(1);
-    expect(seen).toEqual([]);
   });
 
-test("base says where the files are, and worker-url has a worker from the page's own origin",
-  async ({ page, site, other, write }) => {
-    const seen = await watch(page, site.url, other.url);
+  await test.step("base says where the files are, and worker-url where the worker is", async () => {
+    site.requests.length = 0;
     const worker = fileOf("klog-worker", ".js");
     await write({ tags: tag(`demo="recovery" lang="en" base="${other.url}embed"
       worker-url="/embed/${worker}"`) }, { policy: strict("own", {
@@ -303,68 +357,23 @@ test("base says where the files are, and worker-url has a worker from the page's
     expect(page.workers().map((each) => each.url())).toEqual([`${site.url}embed/${worker}`]);
     expect(wasmFiles(site.requests)).toEqual([]);
     expect(wasmFiles(other.requests)).toHaveLength(1);
-    expect(seen).toEqual([]);
   });
 
-test("define() registers the element under another name", async ({ page, site, write }) => {
-  put(site, "lesson/own.js", `import { define, KlogDemoElement } from "../embed/klog-demo.mjs";
-    define("my-lesson");
-    define("my-lesson");
-    const element = document.createElement("my-lesson");
-    element.demo = "recovery";
-    element.lang = "en";
-    document.querySelector("main").append(element);
-    await element.run();
-    document.title = [element instanceof KlogDemoElement, element.state,
-      customElements.get("my-lesson") !== customElements.get("klog-demo")].join(" ");`);
-  await write({ by: "module", tags: "", head: '<script type="module" src="own.js"></script>' });
-  await expect(page).toHaveTitle("true same true");
+  await test.step("define() registers the element under another name", async () => {
+    put(site, "lesson/own.js", `import { define, KlogDemoElement } from "../embed/klog-demo.mjs";
+      define("my-lesson");
+      define("my-lesson");
+      const element = document.createElement("my-lesson");
+      element.demo = "recovery";
+      element.lang = "en";
+      document.querySelector("main").append(element);
+      await element.run();
+      document.title = [element instanceof KlogDemoElement, element.state,
+        customElements.get("my-lesson") !== customElements.get("klog-demo")].join(" ");`);
+    await write({ by: "module", tags: "", head: '<script type="module" src="own.js"></script>' });
+    await expect(page).toHaveTitle("true same true");
+  });
+
+  expect(seen).toEqual([]);
 });
 
-test("nothing is put on the page's global object, and no prototype is changed",
-  async ({ page, write }) => {
-    await page.addInitScript(() => {
-      Object.defineProperty(document, "atFirst", { value: Object.getOwnPropertyNames(globalThis) });
-    });
-    await write();
-    const { run, status } = elementOn(page);
-    await run.click();
-    await expect(status).toHaveText(identical("en", "recovery"));
-    const added = await page.evaluate(() => {
-      const first = new Set(Reflect.get(document, "atFirst"));
-      return Object.getOwnPropertyNames(globalThis).filter((name) => !first.has(name)
-        && !name.startsWith("__pw")); // the test driver's own
-    });
-    expect(added).toEqual([]);
-    expect(await page.locator("head > *, body > script").evaluateAll((all) =>
-      all.map((each) => each.outerHTML).filter((each) => !/meta|title|klog-demo\.js/.test(each))))
-      .toEqual([]); // what it needed for a while is gone
-    expect(await page.evaluate(async () => [...Object.keys(localStorage), ...await caches.keys(),
-      ...Object.keys(window.sessionStorage), ...await navigator.serviceWorker.getRegistrations()]))
-      .toEqual([]);
-  });
-
-test("an author's style sheet reaches parts, properties and states",
-  async ({ page, site, write }) => {
-    const style = put(site, "lesson/own.css", `
-      klog-demo { --klog-ink: #010203; display: block; outline: 0 solid; }
-      klog-demo::part(run) { color: rgb(4, 5, 6); }
-      klog-demo::part(output) { border-top: 7px solid rgb(7, 8, 9); }
-      klog-demo:state(same) { outline: 3px solid rgb(10, 11, 12); }`);
-    await write({ head: `<link rel="stylesheet" href="${style}">` });
-    const { host, run, status, flags, tab } = elementOn(page);
-    await expect(run).toHaveCSS("color", "rgb(4, 5, 6)");
-    await expect(host).toHaveCSS("outline-width", "0px");
-    await run.click();
-    await expect(status).toHaveText(identical("en", "recovery"));
-    await expect(host).toHaveCSS("outline-width", "3px");
-    await expect(host.locator("[part~=output]").first()).toHaveCSS("border-top-width", "7px");
-    await expect(host.locator("[part~=output]").first()).toHaveCSS("color", "rgb(1, 2, 3)");
-    await flags.click();
-    for (const part of ["controls", "buttons", "run", "stop", "reset", "status", "alert", "flags",
-      "fallback", "output", "bytes"]) {
-      await expect(host.locator(`[part~=${part}]`), part).toHaveCount(1);
-    }
-    await tab("watch").click();
-    await expect(host.locator("[part~=picture]")).toHaveCount(1);
-  });

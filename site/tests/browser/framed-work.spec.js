@@ -41,37 +41,47 @@ async function openFrame({ page, site, other }, path) {
   return page.frameLocator("iframe");
 }
 
-for (const [kind, { path, solve }] of Object.entries(FRAMES)) {
-  test(`a framed ${kind} is saved to a file, and posts that it is solved on each visit @ci`,
-    async ({ page, site, other }) => {
-      const frame = await openFrame({ page, site, other }, path);
-      const button = (key) => frame.getByRole("button", { name: text("en", key), exact: true });
-      const fileButton = kind === "embed" ? button : (key) => progressButton(frame, key);
-      await solve(frame);
-      await expect(page).toHaveTitle("solved");
-      const save = await fileButton("progress.save");
-      const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);
+/** Solves a frame, and then visits it again: with its storage, and with only its saved file. */
+async function expectSavedAndPosted({ page, site, other }, kind) {
+  const { path, solve } = FRAMES[kind];
+  const frame = await openFrame({ page, site, other }, path);
+  const button = (key) => frame.getByRole("button", { name: text("en", key), exact: true });
+  const fileButton = kind === "embed" ? button : (key) => progressButton(frame, key);
+  await solve(frame);
+  await expect(page).toHaveTitle("solved");
+  const save = await fileButton("progress.save");
+  const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);
 
-      await page.goto("about:blank"); // so that the frame opens at its top
-      await openFrame({ page, site, other }, path);
-      await expect(page).toHaveTitle("solved");
+  await page.goto("about:blank"); // so that the frame opens at its top
+  await openFrame({ page, site, other }, path);
+  await expect(page).toHaveTitle("solved");
 
-      await frame.locator("html").evaluate(() => localStorage.clear());
-      await page.reload();
-      await expect(await fileButton("progress.load")).toBeVisible();
-      await expect(page).toHaveTitle("");
-      await frame.locator("footer input[type=file]").setInputFiles(await download.path());
-      if (kind !== "embed") {
-        await button("progress.file.merge").click();
-        await button("run.reload").click();
-      }
-      await expect(page).toHaveTitle("solved");
-    });
+  await frame.locator("html").evaluate(() => localStorage.clear());
+  await page.reload();
+  await expect(await fileButton("progress.load")).toBeVisible();
+  await expect(page).toHaveTitle("");
+  await frame.locator("footer input[type=file]").setInputFiles(await download.path());
+  if (kind !== "embed") {
+    await button("progress.file.merge").click();
+    await button("run.reload").click();
+  }
+  await expect(page).toHaveTitle("solved");
 }
 
-test("embed.html explains a wrong file, and has the buttons only for an exercise @ci",
-  async ({ page, site, other }) => {
-    const frame = await openFrame({ page, site, other }, FRAMES.embed.path);
+for (const kind of ["level", "lesson"]) {
+  test(`a framed ${kind} is saved to a file, and posts that it is solved on each visit @ci`,
+    ({ page, site, other }) => expectSavedAndPosted({ page, site, other }, kind));
+}
+
+test("a framed embed.html keeps an exercise's work in a file @ci", async ({
+  page, site, other,
+}) => {
+  await test.step("it is saved to a file, and posts that it is solved on each visit", async () => {
+    await expectSavedAndPosted({ page, site, other }, "embed");
+  });
+
+  await test.step("it explains a wrong file, and has buttons only for an exercise", async () => {
+    const frame = page.frameLocator("iframe");
     await frame.locator("footer input")
       .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("tea") });
     await expect(frame.locator("footer").getByRole("alert"))
@@ -80,3 +90,4 @@ test("embed.html explains a wrong file, and has the buttons only for an exercise
     await expect(page.locator("klog-playground .boxes")).toBeVisible();
     await expect(page.locator("footer").getByRole("button")).toHaveCount(0);
   });
+});

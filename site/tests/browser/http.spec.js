@@ -66,20 +66,44 @@ function ask(page, target, how = {}) {
   }, { target, how });
 }
 
-test("all three demos are the golden files @ci", async ({ page, site }) => {
-  await open({ page, site });
-  for (const [target, name] of /** @type {const} */ ([
-    ["/v1/demos/produce?truncate-tail", "03-produce"], ["/v1/demos/dedup?resend", "07-idem"],
-    ["v1/demos/recovery", "recovery"],
-  ])) {
-    const { status, headers, text } = await ask(page, target);
-    expect(status).toBe(200);
-    expect(headers["content-type"]).toBe("text/plain; charset=utf-8");
-    expect(text).toBe(golden(name));
-  }
-  expect(page.workers().length).toBe(1);
-  expect(site.requests.filter((path) => path.startsWith("/v1"))).toEqual([]);
-  expect(site.requests.filter((path) => /http\.lzma\.[0-9a-f]+\.wasm$/.test(path)).length).toBe(1);
+test("the page's worker answers for the demos and for a segment @ci", async ({ page, site }) => {
+  const widget = await open({ page, site });
+
+  await test.step("all three demos are the golden files", async () => {
+    for (const [target, name] of /** @type {const} */ ([
+      ["/v1/demos/produce?truncate-tail", "03-produce"], ["/v1/demos/dedup?resend", "07-idem"],
+      ["v1/demos/recovery", "recovery"],
+    ])) {
+      const { status, headers, text } = await ask(page, target);
+      expect(status).toBe(200);
+      expect(headers["content-type"]).toBe("text/plain; charset=utf-8");
+      expect(text).toBe(golden(name));
+    }
+    expect(page.workers().length).toBe(1);
+    expect(site.requests.filter((path) => path.startsWith("/v1"))).toEqual([]);
+    const modules = site.requests.filter((path) => /http\.lzma\.[0-9a-f]+\.wasm$/.test(path));
+    expect(modules).toHaveLength(1);
+  });
+
+  await test.step("a reader's segment is inspected, and a file too large is refused", async () => {
+    const kafka = dumps.find(({ story }) => story === "Kafka's own");
+    if (!kafka) throw new Error("no dump of Kafka's own");
+    await widget.example.selectOption({ label: message("en", "http.example.inspect") });
+    await widget.file.setInputFiles({ name: "00000000000000000000.log",
+      mimeType: "application/octet-stream", buffer: Buffer.from(kafka.hex, "hex") });
+    await widget.send.click();
+    await expect(widget.status).toHaveText(pattern("en", "http.done", { status: 200 }));
+    const told = JSON.parse(await widget.body.textContent() ?? "");
+    expect(told.items.length).toBe(JSON.parse(kafka.json).items.length);
+    expect(told.faults).toBe(0);
+
+    expect(await ask(page, "/v1/inspect", { method: "POST", hex: kafka.hex }))
+      .toMatchObject({ status: 200, text: await widget.body.textContent() });
+    for (const [zeros, status] of /** @type {const} */ ([[2 ** 20, 200], [2 ** 20 + 1, 413],
+      [2 ** 23, 413]])) {
+      expect((await ask(page, "/v1/inspect", { method: "POST", zeros })).status).toBe(status);
+    }
+  });
 });
 
 const lang = "th";
@@ -121,28 +145,6 @@ test("the example's scenario can be edited and played", async ({ page, site }) =
   await widget.send.click();
   await expect(widget.body).toHaveText(/^> send cake.*APPEND at offset 0/s);
 });
-
-test("a segment of the reader's is told, a file too large is refused @ci",
-  async ({ page, site }) => {
-    const widget = await open({ page, site });
-    const kafka = dumps.find(({ story }) => story === "Kafka's own");
-    if (!kafka) throw new Error("no dump of Kafka's own");
-    await widget.example.selectOption({ label: message("en", "http.example.inspect") });
-    await widget.file.setInputFiles({ name: "00000000000000000000.log",
-      mimeType: "application/octet-stream", buffer: Buffer.from(kafka.hex, "hex") });
-    await widget.send.click();
-    await expect(widget.status).toHaveText(pattern("en", "http.done", { status: 200 }));
-    const told = JSON.parse(await widget.body.textContent() ?? "");
-    expect(told.items.length).toBe(JSON.parse(kafka.json).items.length);
-    expect(told.faults).toBe(0);
-
-    expect(await ask(page, "/v1/inspect", { method: "POST", hex: kafka.hex }))
-      .toMatchObject({ status: 200, text: await widget.body.textContent() });
-    for (const [zeros, status] of /** @type {const} */ ([[2 ** 20, 200], [2 ** 20 + 1, 413],
-      [2 ** 23, 413]])) {
-      expect((await ask(page, "/v1/inspect", { method: "POST", zeros })).status).toBe(status);
-    }
-  });
 
 test("errors are problems, and what is known needs no program", async ({ page, site }) => {
   await open({ page, site });

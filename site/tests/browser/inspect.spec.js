@@ -1,4 +1,5 @@
 // inspect(bytes) in a page: in a worker, whose bytes are its own, and without one.
+// module.spec.js has the files that are torn, or no segment at all.
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -35,20 +36,6 @@ for (const worker of ["undefined", "false"]) {
     await expect(page.getByRole("status")).toHaveText(`${rung} 0 true ${length} true 152 true`);
   });
 }
-
-test("a file that a reader picks, torn or no segment at all @ci", async ({ page, site }) => {
-  await page.goto(author(site, `${made}
-    const klog = await loadKlog();
-    const words = [];
-    for (const parts of [[bytes.subarray(0, 100)], ["<!doctype html>"], []]) {
-      const file = new Blob(parts);
-      const { faults, exit, items } = await klog.inspect(await file.arrayBuffer());
-      words.push(faults, exit, items.length);
-    }
-    await klog.inspect(new Blob([bytes])).catch((error) => words.push(error.code, error.field));
-    say(...words);`));
-  await expect(page.getByRole("status")).toHaveText("1 1 4 1 1 3 0 0 2 usage bytes");
-});
 
 test("a large segment can be aborted, and the next call works", async ({ page, site }) => {
   await page.goto(author(site, `${made}

@@ -27,28 +27,33 @@ async function open({ page, site }) {
       input.setInputFiles({ name, buffer, mimeType: "text/plain" }) };
 }
 
-test("a damaged segment is reported, and never uploaded @ci @firefox", async ({ page, site }) => {
+test("a reader's damaged or torn segment gets a verdict @ci @firefox", async ({
+  page, site, browserName,
+}) => {
   const { element, status, choose } = await open({ page, site });
-  expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
-  await choose(damaged);
-  await expect(status).toHaveText(t("inspect.damaged", { faults: 1, files: 1 }));
-  await expect(element.getByRole("button", { name: t("run.stop") })).toBeHidden();
-  await element.getByRole("button", { name: /^5\.\.8.*corrupt/ }).click();
-  await expect(element).toContainText(t("bytes.position", { pos: 502 }));
-  await expect(element.getByRole("listitem").filter({ hasText: /^baseOffset/ }))
-    .toContainText("05");
-  expect(site.requests.filter((path) => /\.wasm$/.test(path)).join())
-    .toMatch(/^[^,]*inspector[^,]*$/);
-});
 
-test("a torn tail is cut, and intact batches are not @ci @firefox", async ({ page, site }) => {
-  const { element, choose } = await open({ page, site });
-  const downloadButton = element.getByRole("button", { name: t("inspect.download") });
-  await choose(segment.subarray(0, 600));
-  expect(await download(downloadButton)).toEqual({ name: NAME, data: segment.subarray(0, 502) });
-  await choose(damaged);
-  await expect(element).toContainText("klog recover DIR --salvage NEW");
-  await expect(downloadButton).toHaveCount(0);
+  await test.step("a damaged segment is reported, and never uploaded", async () => {
+    expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
+    await choose(damaged);
+    await expect(status).toHaveText(t("inspect.damaged", { faults: 1, files: 1 }));
+    await expect(element.getByRole("button", { name: t("run.stop") })).toBeHidden();
+    await element.getByRole("button", { name: /^5\.\.8.*corrupt/ }).click();
+    await expect(element).toContainText(t("bytes.position", { pos: 502 }));
+    await expect(element.getByRole("listitem").filter({ hasText: /^baseOffset/ }))
+      .toContainText("05");
+    expect(site.requests.filter((path) => /\.wasm$/.test(path)).join())
+      .toMatch(/^[^,]*inspector[^,]*$/);
+  });
+
+  await test.step("a torn tail is cut, and intact batches are not", async (step) => {
+    step.skip(browserName === "firefox", "Playwright gets no event when Firefox saves a blob");
+    const downloadButton = element.getByRole("button", { name: t("inspect.download") });
+    await choose(segment.subarray(0, 600));
+    expect(await download(downloadButton)).toEqual({ name: NAME, data: segment.subarray(0, 502) });
+    await choose(damaged);
+    await expect(element).toContainText("klog recover DIR --salvage NEW");
+    await expect(downloadButton).toHaveCount(0);
+  });
 });
 
 test("any choice of files gets a verdict on what was checked", async ({ page, site }) => {

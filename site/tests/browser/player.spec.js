@@ -1,4 +1,5 @@
-// The player in an embedded playground: transport, scrubber, sentence, lanes, selection, downloads.
+// The player in an embedded playground: transport, sentence, lanes, selection, downloads.
+// playground-embed.spec.js has the scrubber and the notes on Kafka.
 
 import { expect } from "@playwright/test";
 
@@ -23,44 +24,8 @@ async function open(given, lines, lang = "en") {
   await scrubber.press("End");
   return { element, scrubber, sentence: element.locator(".sentence p"),
     lanes: element.getByRole("img", { name: text(lang, "player.lanes") }),
-    back: named("player.back"), play: named("player.play"), pause: named("player.pause"),
-    next: named("player.next") };
+    play: named("player.play"), pause: named("player.pause") };
 }
-
-test("the scrubber, Back and Next move by events @ci", async ({ page, site }) => {
-  const { scrubber, sentence, back, next, lanes } = await open({ page, site }, RETRY);
-  await expect(next).toBeDisabled();
-  await scrubber.press("Home");
-  await expect(sentence).toHaveText(text("en", "player.ready"));
-  await expect(back).toBeDisabled();
-  await scrubber.press("ArrowRight");
-  await scrubber.press("ArrowRight");
-  await expect(sentence).toContainText("Producer app sends tea to broker A");
-  await expect(scrubber).toHaveAttribute("aria-valuetext", "Event 2 of 11");
-  await next.click();
-  await expect(sentence).toContainText("A appends tea");
-  await back.click();
-  await expect(scrubber).toHaveValue("2");
-  await expect(lanes.locator("[data-event='3']")).toHaveCount(0);
-  await scrubber.fill("7");
-  await lanes.locator("[data-event='6']").click();
-  await expect(sentence).toContainText("drops the ack");
-});
-
-test("a note on Kafka shows from its step on, until closed @ci", async ({ page, site }) => {
-  const { element, scrubber, back } = await open({ page, site },
-    ["config replicas=2", "crash A", "wait 1m", "elect B"]);
-  const note = element.getByRole("note");
-  await expect(note).toContainText(/wait 1m.*Kafka would replace A/);
-  await back.click();
-  await expect(note).toBeVisible();
-  await back.click();
-  await expect(note).toHaveCount(0);
-  await scrubber.press("End");
-  await note.getByRole("button", { name: text("en", "player.close-note") }).click();
-  await expect(note).toHaveCount(0);
-  await expect(scrubber).toBeFocused();
-});
 
 test("Play runs to the end, and frames are only requested until then", async ({ page, site }) => {
   await page.clock.install();

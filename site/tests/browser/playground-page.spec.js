@@ -5,6 +5,7 @@ import { expect } from "@playwright/test";
 import { violations } from "../support/axe.js";
 import { saveData, test } from "../support/fixture.js";
 import { openPlayground, openStepMode, playgroundOf } from "../support/playground.js";
+import { STUCK_FOR_A_WEEK } from "../support/scenarios.js";
 
 const SCREENS = { desktop: { width: 1366, height: 768 }, phone: { width: 390, height: 844 } };
 const WHOLE = { ratio: 1 };
@@ -56,21 +57,45 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
   });
 }
 
-test("each mode keeps its script, through a typo and a reload @ci", async ({ page, site }) => {
-  const play = await openStepMode(page, urlOf(site));
-  const mine = "config mode=kafka replicas=2\nwait 1s\n";
-  await play.press("send");
-  await play.script.fill(mine); // the mode follows the script
-  await play.button("cluster.window.steps").click();
-  await expect(play.script).toHaveValue("send tea\n");
-  await play.script.fill("sned rice\n");
-  await play.button("cluster.window.kafka").click();
-  await page.reload();
-  await expect(play.script).toHaveValue(mine);
-  await play.button("cluster.window.steps").click();
-  await expect(play.script).toHaveValue("sned rice\n");
-  await play.button("cluster.window.kafka").click();
-  await expect(play.script).toHaveValue(mine);
+test("the page runs on a first visit, and then keeps a script for each mode @ci", async ({
+  page, site,
+}) => {
+  const play = await openPlayground(page, urlOf(site));
+
+  await test.step("a first visit runs, and saves nothing until a press", async () => {
+    const saved = () => page.evaluate(() => Object.values(localStorage).join());
+    await expect(play.script).toHaveValue(/\nwait (?!2[01]s)\w+\n$/);
+    expect(await saved()).not.toContain("wait");
+    await play.fault("kill").click();
+    await expect(play.script).toHaveValue(/\nkill A\nwait \w+\n$/);
+    expect(await saved()).toContain("kill A");
+  });
+
+  await test.step("each mode keeps its script, through a typo and a reload", async () => {
+    await play.button("cluster.window.steps").click();
+    await play.button("play.send").waitFor();
+    await play.settled();
+    const mine = "config mode=kafka replicas=2\nwait 1s\n";
+    await play.press("send");
+    await play.script.fill(mine); // the mode follows the script
+    await play.button("cluster.window.steps").click();
+    await expect(play.script).toHaveValue("send tea\n");
+    await play.script.fill("sned rice\n");
+    await play.button("cluster.window.kafka").click();
+    await page.reload();
+    await expect(play.script).toHaveValue(mine);
+    await play.button("cluster.window.steps").click();
+    await expect(play.script).toHaveValue("sned rice\n");
+    await play.button("cluster.window.kafka").click();
+    await expect(play.script).toHaveValue(mine);
+  });
+
+  await test.step("a script heading for a limit gets a warning, and can be stopped", async () => {
+    await play.script.fill(STUCK_FOR_A_WEEK);
+    await expect(play.status).toHaveText(/^Line 4: at this rate, .* limit on work/);
+    await play.button("run.stop").click();
+    await expect(play.status).toHaveText(play.t("run.stopped"));
+  });
 });
 
 test("a typo in the page's own script is shown at its line, also after a reload", async ({
@@ -131,16 +156,6 @@ test("with Save-Data the cluster waits for a press", async ({ page, site }) => {
   expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
   await play.button("play.start").click();
   await expect(play.element.locator(".timeline")).toBeVisible();
-});
-
-test("a first visit runs, and saves nothing until a press @ci", async ({ page, site }) => {
-  const saved = () => page.evaluate(() => Object.values(localStorage).join());
-  const play = await openPlayground(page, urlOf(site));
-  await expect(play.script).toHaveValue(/\nwait (?!2[01]s)\w+\n$/);
-  expect(await saved()).not.toContain("wait");
-  await play.fault("kill").click();
-  await expect(play.script).toHaveValue(/\nkill A\nwait \w+\n$/);
-  expect(await saved()).toContain("kill A");
 });
 
 test("a saved script, a shared one and reduced motion wait, and a fault plays on", async ({

@@ -1,15 +1,15 @@
-// <klog-quote> under the blocks of an author's own scenario.
+// <klog-quote> under the blocks of an author's own scenario. copied-folder.spec.js runs one from a
+// disk.
 
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 
 import { expect } from "@playwright/test";
 
 import { violations } from "../support/axe.js";
 import { chapters, htmlOf, withChangedDigit } from "../support/book.js";
 import { runCommand } from "../support/command.js";
-import { folder, pageOf, test, watch } from "../support/element.js";
+import { test, watch } from "../support/element.js";
 import { text } from "../support/messages.js";
 import { makeFolder } from "../support/pack.js";
 import { policyIn } from "../support/policy.js";
@@ -45,61 +45,64 @@ test("one Run judges every quote of its scenario, without the views @fast", asyn
   expect(seen).toEqual([]);
 });
 
-test("the reader edits the commands up to a block, and changes no other quote @ci", async ({
-  page, write,
-}) => {
-  await write({ tags: quote(FETCH, PLAY) + quote(WAKES) + quote(commands("roll")) });
-  const { host, run, output, command, status, marked, alert, reset } = quoteOn(page, 1);
-  const printed = host.locator("[part=output]");
-  await run.click();
-  await output.click();
-  await expect(command).toHaveValue("fetch 0 --max-wait 500ms\nsend tea");
-  await expect(marked).toHaveText([/send tea/, /wakes the fetch/]);
-
-  await command.fill("fetch 0 --max-wait 500ms\nwait 1s");
-  await expect(status).toHaveText(text("en", "quote.edited-commands"));
-  await command.press("Control+Enter");
-  await expect(status).toHaveText("Your own commands");
-  await expect(printed).toHaveText(/^> wait 1s\s.* after 500 ms/s);
-  expect(await statesOn(page)).toEqual(["same", "own", "same"]);
-
-  await command.fill(`fetch 0 --max-wait 500ms\nsend tea\n${"show log\n".repeat(9)}`);
-  await run.click();
-  await expect(marked).toHaveText("> show log");
-  await expect(marked).toBeInViewport();
-
-  await command.fill("fetch 0\nresend");
-  await run.click();
-  await expect(printed).toHaveText(/^> fetch 0\s.*ERROR +there is nothing to resend/s);
-  await command.fill("fetch 0\nsned <b>");
-  await run.click();
-  await expect(alert).toHaveText('Line 2: unknown command "sned": did you mean send?');
-  await reset.click();
-  await expect(status).toHaveText(/^Identical/);
-});
-
-test("Watch plays a block from the state before it, and Files has its end @ci", async ({
+test("a scenario's quote can be edited, and has Watch and Files @ci", async ({
   page, site, write,
 }) => {
   const seen = await watch(page, site.url);
-  await page.emulateMedia({ reducedMotion: "reduce" });
   await write({ tags: quote(FETCH, PLAY) + quote(WAKES) + quote(commands("show log")) +
     quote(commands("send rice")) }, { policy: STRICTEST });
-  const { host, run, watch: watchTab, files } = quoteOn(page, 1);
-  await run.click();
-  await watchTab.click();
-  await expect(host.locator(".sentence")).toContainText("The fetch was waiting");
-  await host.getByRole("slider").press("Home");
-  await expect(host.locator(".sentence")).toContainText(text("en", "quote.before"));
-  await expect(host.locator("[part=picture]")).toContainText("fetch waits");
-  await quoteOn(page, 2).watch.click();
-  await expect(quoteOn(page, 2).host.locator(".sentence")).toContainText(text("en", "quote.still"));
 
-  await files.click();
-  const saved = page.waitForEvent("download");
-  await host.getByRole("button", { name: text("en", "files.download") }).click();
-  await expect(host.getByRole("tabpanel")).toContainText(text("en", "files.intact", { size: 71 }));
-  expect(readFileSync(await (await saved).path()).includes("tea")).toBe(true);
+  await test.step("the reader's own commands change no other quote", async () => {
+    const { host, run, output, command, status, marked, alert, reset } = quoteOn(page, 1);
+    const printed = host.locator("[part=output]");
+    await run.click();
+    await output.click();
+    await expect(command).toHaveValue("fetch 0 --max-wait 500ms\nsend tea");
+    await expect(marked).toHaveText([/send tea/, /wakes the fetch/]);
+
+    await command.fill("fetch 0 --max-wait 500ms\nwait 1s");
+    await expect(status).toHaveText(text("en", "quote.edited-commands"));
+    await command.press("Control+Enter");
+    await expect(status).toHaveText("Your own commands");
+    await expect(printed).toHaveText(/^> wait 1s\s.* after 500 ms/s);
+    expect(await statesOn(page)).toEqual(["same", "own", "same", "same"]);
+
+    await command.fill(`fetch 0 --max-wait 500ms\nsend tea\n${"show log\n".repeat(9)}`);
+    await run.click();
+    await expect(marked).toHaveText("> show log");
+    await expect(marked).toBeInViewport();
+
+    await command.fill("fetch 0\nresend");
+    await run.click();
+    await expect(printed).toHaveText(/^> fetch 0\s.*ERROR +there is nothing to resend/s);
+    await command.fill("fetch 0\nsned <b>");
+    await run.click();
+    await expect(alert).toHaveText('Line 2: unknown command "sned": did you mean send?');
+    await reset.click();
+    await expect(status).toHaveText(/^Identical/);
+  });
+
+  await test.step("Watch plays a block from its start, and Files has its end", async () => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    const { host, run, watch: watchTab, files } = quoteOn(page, 1);
+    await run.click();
+    await watchTab.click();
+    await expect(host.locator(".sentence")).toContainText("The fetch was waiting");
+    await host.getByRole("slider").press("Home");
+    await expect(host.locator(".sentence")).toContainText(text("en", "quote.before"));
+    await expect(host.locator("[part=picture]")).toContainText("fetch waits");
+    const next = quoteOn(page, 2);
+    await next.watch.click();
+    await expect(next.host.locator(".sentence")).toContainText(text("en", "quote.still"));
+
+    await files.click();
+    const saved = page.waitForEvent("download");
+    await host.getByRole("button", { name: text("en", "files.download") }).click();
+    await expect(host.getByRole("tabpanel"))
+      .toContainText(text("en", "files.intact", { size: 71 }));
+    expect(readFileSync(await (await saved).path()).includes("tea")).toBe(true);
+  });
+
   expect(seen).toEqual([]);
 });
 
@@ -142,19 +145,6 @@ test("a verdict goes when a command above it changes", async ({ page, write }) =
   await expect.poll(() => statesOn(page)).toEqual(["same", "idle", "idle"]);
   await quoteOn(page, 2).run.click();
   await expect.poll(() => statesOn(page)).toEqual(["same", "differs", "same"]);
-});
-
-test("a scenario runs from a disk, with Watch @ci", async ({ page }) => {
-  const root = makeFolder();
-  cpSync(folder, join(root, "kaen-log"), { recursive: true });
-  writeFileSync(join(root, "a.html"),
-    pageOf({ tags: quote(FETCH, PLAY), files: "kaen-log/", sealed: false }));
-  await page.goto(pathToFileURL(join(root, "a.html")).href);
-  const { host, run, status, watch: watchTab } = quoteOn(page);
-  await run.click();
-  await expect(status).toHaveText(/^Identical/);
-  await watchTab.click();
-  await expect(host.locator("[part=picture]")).toContainText("fetch waits");
 });
 
 for (const [lang, width, theme] of [["th", 320, "dark"], ["en", 900, "light"]]) {

@@ -1,16 +1,11 @@
-// <klog-quote> under an author's own code blocks.
-
-import { cpSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+// <klog-quote> under an author's own code blocks. copied-folder.spec.js runs it from a disk.
 
 import { expect } from "@playwright/test";
 
 import { violations } from "../support/axe.js";
 import { golden } from "../support/dist.js";
-import { folder, hear, pageOf, test, watch } from "../support/element.js";
+import { hear, test, watch } from "../support/element.js";
 import { pattern, text } from "../support/messages.js";
-import { makeFolder } from "../support/pack.js";
 import { policyIn } from "../support/policy.js";
 import { downloads, quoteOn, statesOn } from "../support/quote.js";
 import { missing } from "../support/server.js";
@@ -47,72 +42,89 @@ test("one Run judges every quote of its command, with the small module @fast", a
   expect(seen).toEqual([]);
 });
 
-test("by keyboard, the reader's own flags change no other quote @ci", async ({
-  page, write,
-}) => {
-  await write({ tags: quote(RESEND) + quote(RESEND, "") });
-  const { status, command, marked, alert, reset } = quoteOn(page);
-  const press = async (...keys) => {
-    for (const key of keys) await page.keyboard.press(key);
-  };
-  await press("Tab", "Enter");
-  await expect(status).toHaveText(/^Identical/);
-  await press("Tab", "Space");
-  await expect(marked).toHaveText(RESEND.split("\n"));
-  await expect(marked.first()).toBeInViewport();
-  await press("Tab", "Tab", "Tab", "End");
-  await page.keyboard.type(" --seq 3..4");
-  await expect(status).toHaveText(text("en", "quote.edited"));
-  await press("Enter");
-  await expect(status).toHaveText("Your own flags: the quoted lines have changed");
-  await expect(marked.last()).toHaveText("base_offset   3");
-  expect(await statesOn(page)).toEqual(["own", "same"]);
-
-  await command.fill("klog <img src=x>");
-  await press("Enter");
-  await expect(alert).toHaveText(/shell operator </);
-  await expect(command).toBeFocused();
-  await reset.press("Enter");
-  await expect(status).toHaveText(/^Identical/);
-  await expect(command).toHaveValue(COMMAND);
-});
-
-test("only Watch loads the views and the whole engine, and plays the quoted part @ci", async ({
+test("a demo's quote follows changes, and has Watch and Files @ci", async ({
   page, site, write,
 }) => {
   const seen = await watch(page, site.url);
   const semantics = DEDUP.split("\n")[0];
-  await write({ tags: quote(RESEND, `run="${COMMAND} --dir data"`) + quote(semantics, "") },
-    { policy: STRICTEST });
-  const { host, run, watch: button } = quoteOn(page);
-  await run.click();
-  await expect(quoteOn(page, 1).output).toBeVisible();
-  await expect(quoteOn(page, 1).watch, "nothing happens in that section").toHaveCount(0);
-  expect(downloads(site)).not.toContain("klog-views.js");
-  await button.click();
-  await expect(host.locator(".sentence")).toContainText("seq 7..9, and writes nothing");
-  expect(downloads(site)).toEqual(expect.arrayContaining(["klog-views.js", "klog.lzma.wasm"]));
-  await button.click();
-  await expect(host.locator(".player")).toHaveCount(0);
-  expect(seen).toEqual([]);
-});
+  const tags = quote(RESEND) + quote(RESEND, "") +
+    quote(RESEND, `run="${COMMAND} --dir data"`) + quote(semantics, "");
+  await write({ tags }, { policy: STRICTEST });
 
-test("no verdict outlives its block, its command or its place @ci", async ({ page, write }) => {
-  await write({ tags: quote(RESEND) + quote(RESEND, "") });
-  const { host, run, status } = quoteOn(page);
-  for (const [change, states] of [
-    [(element) => element.parentNode.append(element), ["idle", "same"]],
-    [(element) => { element.run = "klog dedup-demo --resend"; }, ["idle", "idle"]],
-    [() => { document.querySelector("code").firstChild.data += "7"; }, ["idle", "same"]],
-  ]) {
+  await test.step("by keyboard, the reader's own flags change no other quote", async () => {
+    const { status, command, marked, alert, reset } = quoteOn(page);
+    const press = async (...keys) => {
+      for (const key of keys) await page.keyboard.press(key);
+    };
+    await press("Tab", "Enter");
+    await expect(status).toHaveText(/^Identical/);
+    await press("Tab", "Space");
+    await expect(marked).toHaveText(RESEND.split("\n"));
+    await expect(marked.first()).toBeInViewport();
+    await press("Tab", "Tab", "Tab", "End");
+    await page.keyboard.type(" --seq 3..4");
+    await expect(status).toHaveText(text("en", "quote.edited"));
+    await press("Enter");
+    await expect(status).toHaveText("Your own flags: the quoted lines have changed");
+    await expect(marked.last()).toHaveText("base_offset   3");
+    expect(await statesOn(page)).toEqual(["own", "same", "idle", "idle"]);
+
+    await command.fill("klog <img src=x>");
+    await press("Enter");
+    await expect(alert).toHaveText(/shell operator </);
+    await expect(command).toBeFocused();
+    await reset.press("Enter");
+    await expect(status).toHaveText(/^Identical/);
+    await expect(command).toHaveValue(COMMAND);
+  });
+
+  await test.step("no verdict outlives its block, its command or its place", async () => {
+    const { host, run, status } = quoteOn(page);
+    for (const [change, states] of [
+      [(element) => element.parentNode.append(element), ["idle", "same"]],
+      [(element) => { element.run = "klog dedup-demo --resend"; }, ["idle", "idle"]],
+      [() => { document.querySelector("code").firstChild.data += "7"; }, ["idle", "same"]],
+    ]) {
+      await run.click();
+      await expect.poll(() => statesOn(page)).toEqual(["same", "same", "idle", "idle"]);
+      await host.evaluate(change);
+      expect(await statesOn(page)).toEqual([...states, "idle", "idle"]);
+      expect(await host.evaluate(({ result }) => result)).toBeNull();
+    }
     await run.click();
-    await expect.poll(() => statesOn(page)).toEqual(["same", "same"]);
-    await host.evaluate(change);
-    expect(await statesOn(page)).toEqual(states);
-    expect(await host.evaluate(({ result }) => result)).toBeNull();
-  }
-  await run.click();
-  await expect(status).toHaveText(/^Differs/);
+    await expect(status).toHaveText(/^Differs/);
+  });
+
+  await test.step("only Watch loads the views and the whole engine, and it plays", async () => {
+    const { host, run, watch: button } = quoteOn(page, 2);
+    await run.click();
+    await expect(quoteOn(page, 3).output).toBeVisible();
+    await expect(quoteOn(page, 3).watch, "nothing happens in that section").toHaveCount(0);
+    expect(downloads(site)).not.toContain("klog-views.js");
+    await button.click();
+    await expect(host.locator(".sentence")).toContainText("seq 7..9, and writes nothing");
+    expect(downloads(site)).toEqual(expect.arrayContaining(["klog-views.js", "klog.lzma.wasm"]));
+    await button.click();
+    await expect(host.locator(".player")).toHaveCount(0);
+  });
+
+  await test.step("Files shows what the reader's own command wrote, in memory", async () => {
+    const { host, run, output, files, command } = quoteOn(page, 2);
+    const panel = host.getByRole("tabpanel");
+    await run.click();
+    await files.click();
+    await expect(panel).toContainText(text("en", "files.intact", { size: 2039 }));
+    await output.click();
+    await command.fill("klog produce-demo --batches 1");
+    await expect(files).toHaveCount(0);
+    await command.press("Enter");
+    await files.click();
+    await expect(panel).toContainText(text("en", "files.intact", { size: 213 + 3 * 137 }));
+    await host.getByRole("slider").press("ArrowLeft");
+    await expect(panel).toContainText(text("en", "files.keeps", { kept: 487, dropped: 136 }));
+  });
+
+  expect(seen).toEqual([]);
 });
 
 test("an author's mistake is an error, and nothing falls back to a default", async ({
@@ -189,38 +201,6 @@ test('loading="lazy" starts the engine, and runs nothing', async ({ page, write 
   await expect.poll(() => heard("ready")).toHaveLength(1);
   await expect.poll(() => statesOn(page)).toEqual(["idle"]);
   expect(await heard("run")).toEqual([]);
-});
-
-test("it runs from a disk @ci", async ({ page }) => {
-  const root = makeFolder();
-  cpSync(folder, join(root, "kaen-log"), { recursive: true });
-  writeFileSync(join(root, "บท.html"),
-    pageOf({ tags: quote(RESEND), files: "kaen-log/", sealed: false, lang: "th" }));
-  await page.goto(pathToFileURL(join(root, "บท.html")).href);
-  const { run, status } = quoteOn(page, 0, "th");
-  await run.click();
-  await expect(status).toHaveText(pattern("th", "quote.same"));
-});
-
-test("Files shows what the reader's own command wrote, in memory @ci", async ({
-  page, site, write,
-}) => {
-  const seen = await watch(page, site.url);
-  await write({ tags: quote(RESEND, `run="${COMMAND} --dir data"`) }, { policy: STRICTEST });
-  const { host, run, output, files, command } = quoteOn(page);
-  const panel = host.getByRole("tabpanel");
-  await run.click();
-  await files.click();
-  await expect(panel).toContainText(text("en", "files.intact", { size: 2039 }));
-  await output.click();
-  await command.fill("klog produce-demo --batches 1");
-  await expect(files).toHaveCount(0);
-  await command.press("Enter");
-  await files.click();
-  await expect(panel).toContainText(text("en", "files.intact", { size: 213 + 3 * 137 }));
-  await host.getByRole("slider").press("ArrowLeft");
-  await expect(panel).toContainText(text("en", "files.keeps", { kept: 487, dropped: 136 }));
-  expect(seen).toEqual([]);
 });
 
 const LOOKS = [["th", 320, "dark"], ["en", 320, "light"], ["en", 344, "light"],
