@@ -38,7 +38,7 @@ test("a chapter has one picture, one sentence and a timeline @ci", async ({ page
 
   await test.step("a step's note is the announced sentence, and a finished step returns to it",
     async () => {
-      await button("lesson.timeline").press("Enter");
+      await button("lesson.timeline").click();
       await expect(lanes).toHaveCount(0);
       await expect(element.getByRole("group", { name: "Partitions and keys" })).toBeAttached();
       for (const index of [0, 1, 0]) {
