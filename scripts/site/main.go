@@ -78,56 +78,70 @@ func main() {
 	}
 }
 
-func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	command := ""
-	if len(args) > 0 {
-		command, args = args[0], args[1:]
-	}
-	flags := flag.NewFlagSet(command, flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	flags.Usage = func() { fmt.Fprint(stderr, usage) }
-	out, host, port, at, bare, cached := "dist", "127.0.0.1", 8080, "", false, false
-	isFast, isRelease := false, false
+// options are the values of a command's flags.
+type options struct {
+	out, at, host                       string
+	port                                int
+	isFast, isRelease, isBare, isCached bool
+}
+
+// declare adds a command's flags to a set, and reports whether the command exists.
+func (o *options) declare(flags *flag.FlagSet, command string) bool {
 	switch command {
 	case "build", "dist":
 		if command == "dist" {
-			flags.BoolVar(&isRelease, "release", isRelease, "also offer the files of a release")
+			flags.BoolVar(&o.isRelease, "release", false, "also offer the files of a release")
 		}
-		flags.StringVar(&out, "out", out, "output directory; replaces an earlier build")
-		flags.StringVar(&at, "at", at, "public URL of the site, for link previews and the 404 page")
+		flags.StringVar(&o.out, "out", "dist", "output directory; replaces an earlier build")
+		flags.StringVar(&o.at, "at", "", "public URL of the site, for link previews and the 404 page")
 	case "edge":
-		flags.StringVar(&out, "out", ".build/edge", "output directory")
-		flags.StringVar(&at, "at", at, "public URL of the site")
-		flags.BoolVar(&bare, "bare", bare, "also build a minimal reference worker, for tests")
+		flags.StringVar(&o.out, "out", ".build/edge", "output directory")
+		flags.StringVar(&o.at, "at", "", "public URL of the site")
+		flags.BoolVar(&o.isBare, "bare", false, "also build a minimal reference worker, for tests")
 	case "test-site":
-		flags.StringVar(&out, "out", ".build/test-site", "output directory")
-		flags.BoolVar(&isFast, "fast", isFast, "leave out the slow checks and the offline downloads")
+		flags.StringVar(&o.out, "out", ".build/test-site", "output directory")
+		flags.BoolVar(&o.isFast, "fast", false, "leave out the slow checks and the offline downloads")
 	case "serve":
-		flags.StringVar(&out, "out", ".build/serve", "output directory; replaces an earlier build")
-		flags.StringVar(&host, "host", host, "address to listen on")
-		flags.IntVar(&port, "port", port, "first port to try; 0 picks any free port")
+		flags.StringVar(&o.out, "out", ".build/serve", "output directory; replaces an earlier build")
+		flags.StringVar(&o.host, "host", "127.0.0.1", "address to listen on")
+		flags.IntVar(&o.port, "port", 8080, "first port to try; 0 picks any free port")
 	case "package":
-		flags.StringVar(&out, "out", ".build/release", "output directory")
+		flags.StringVar(&o.out, "out", ".build/release", "output directory")
 	case "repro":
-		flags.BoolVar(&cached, "cached", cached, "let both builds use Go's build cache")
-	case "steps":
-		return listSteps(flags, args, stdout)
+		flags.BoolVar(&o.isCached, "cached", false, "let both builds use Go's build cache")
 	case "check", "sizes", "npm-prepare":
-	case "":
+	default:
+		return false
+	}
+	return true
+}
+
+func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+	if len(args) == 0 {
 		fmt.Fprint(stderr, usage)
 		return errUsage
+	}
+	command, args := args[0], args[1:]
+	flags := flag.NewFlagSet(command, flag.ContinueOnError)
+	flags.SetOutput(stderr)
+	flags.Usage = func() { fmt.Fprint(stderr, usage) }
+	switch command {
+	case "steps":
+		return listSteps(flags, args, stdout)
 	case "help", "-h", "-help", "--help":
 		fmt.Fprint(stdout, usage)
 		return nil
-	default:
+	}
+	o := options{out: "dist"} // so that a command without -out has a valid value too
+	if !o.declare(flags, command) {
 		fmt.Fprintf(stderr, "site: unknown command %q\n%s", command, usage)
 		return errUsage
 	}
 	if ok, err := parse(flags, args); !ok {
 		return err
 	}
-	site, err := siteAddress(at)
-	if what := wrongValue(port, out, err); what != "" {
+	site, err := siteAddress(o.at)
+	if what := wrongValue(o.port, o.out, err); what != "" {
 		fmt.Fprintf(stderr, "site: %s\n", what)
 		return errUsage
 	}
@@ -135,30 +149,31 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if out, err = filepath.Abs(out); err != nil {
+	out, err := filepath.Abs(o.out)
+	if err != nil {
 		return err
 	}
 	switch command {
 	case "build":
 		return build.Site(ctx, root, out, site, stdout)
-	case "test-site":
-		return build.ForTests(ctx, root, out, isFast, stdout)
 	case "dist":
-		return build.Dist(ctx, root, out, site, isRelease, stdout)
+		return build.Dist(ctx, root, out, site, o.isRelease, stdout)
+	case "test-site":
+		return build.ForTests(ctx, root, out, o.isFast, stdout)
 	case "edge":
-		return build.Edge(ctx, root, out, site, bare, stdout)
+		return build.Edge(ctx, root, out, site, o.isBare, stdout)
 	case "package":
 		return release.Package(ctx, root, out, stdout)
 	case "check":
 		return interrupt.Do(ctx, func() error { return build.Check(root, stdout) })
 	case "repro":
-		return interrupt.Cause(ctx, repro(ctx, root, cached, stdout))
+		return interrupt.Cause(ctx, repro(ctx, root, o.isCached, stdout))
 	case "sizes":
 		return build.Sizes(ctx, root, stdout)
 	case "npm-prepare":
 		return release.NPMPrepare(ctx, root, stderr)
 	}
-	return buildAndServe(ctx, root, out, host, port, stdout, stderr)
+	return buildAndServe(ctx, root, out, o.host, o.port, stdout, stderr)
 }
 
 func listSteps(flags *flag.FlagSet, args []string, stdout io.Writer) error {

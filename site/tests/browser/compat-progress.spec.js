@@ -5,7 +5,7 @@ import { expect } from "@playwright/test";
 
 import { restoreStorage, storageOf, toJSON } from "../support/compat.js";
 import { download } from "../support/download.js";
-import { test } from "../support/fixture.js";
+import { startAfresh, test } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
 import { loadProgress, progressButton } from "../support/progress-menu.js";
@@ -30,12 +30,6 @@ async function merge(page) {
   await buttonOf(page, "progress.file.merge").click();
   await expect(page.getByText(text("en", "progress.file.merged"))).toBeVisible();
   await page.reload();
-}
-
-/** Clears the storage and leaves the page, so that the next visit is a first one. */
-async function startAfresh(page) {
-  await page.evaluate(() => localStorage.clear());
-  await page.goto("about:blank");
 }
 
 test("the progress files and the name of each release load @ci", async ({ page, site }) => {

@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { test } from "../support/fixture.js";
+import { startAfresh, test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
 import { pattern } from "../support/messages.js";
 import { usePrintStyles } from "../support/print.js";
@@ -18,12 +18,6 @@ async function open({ page, site }, id = "playground-kill-leader") {
 }
 
 const saved = (page) => page.evaluate((key) => localStorage.getItem(key), KEY);
-
-/** Clears the storage and leaves the page, so that the next visit is a first one. */
-async function startAfresh(page) {
-  await page.evaluate(() => localStorage.clear());
-  await page.goto("about:blank");
-}
 
 test("the steps follow presses, the scrubber, free play, Undo and Run @ci @firefox",
   async ({ page, site }) => {

@@ -36,7 +36,7 @@ test("the course leads to the manual and the downloads @ci", async ({ page, site
     await page.goto(`${site.url}en/primer.html#code-readers`);
     await page.getByText(text("en", "page.program.run")).click();
     await expect(page.getByRole("link", { name: text("en", "page.program.ownKafka") }))
-        .toBeVisible();
+      .toBeVisible();
     await page.getByRole("link", { name: text("en", "page.program.getKlog") }).click();
     const download = page.waitForEvent("download");
     await page.getByRole("link", { name: "klog-source.zip" }).click();

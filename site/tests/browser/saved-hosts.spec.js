@@ -72,7 +72,7 @@ test("a host rewrites the saved course, and later drops it @ci", async ({ page, 
   await test.step("a CDN adds a script to each page, and delays all that do not opt out",
     async () => {
       const cdnScript = () => `<script src="/cdn/load.js?ray=${Math.random()}"></script>`;
-    server.spoil(PAGES, (answer) => bare({ ...answer, body: Buffer.from(`${answer.body}`
+      server.spoil(PAGES, (answer) => bare({ ...answer, body: Buffer.from(`${answer.body}`
         .replace(/<script (?!data-cfasync="false"|type=)/g, '<script type="delayed" ')
         .replace("</body>", `${cdnScript()}</body>`)) }));
       await save(page, `${server.origin}/en/glossary.html`, "en");

@@ -112,6 +112,12 @@ export const demoOn = (page, lang, name) =>
 export const saveData = (page) => page.addInitScript(() =>
   Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
 
+/** Clears the storage and leaves the page, so that the next visit is a first one. */
+export async function startAfresh(page) {
+  await page.evaluate(() => localStorage.clear());
+  await page.goto("about:blank");
+}
+
 /** The page that shows all three demos whole, as the server is asked for it. */
 export const DEMOS = /\/demos\.html$/;
 

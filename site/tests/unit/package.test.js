@@ -10,8 +10,9 @@ import { before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { dist, golden } from "../support/dist.js";
+import { fileOf } from "../support/element.js";
 import { install, makeFolder, pack, repeatedFiles } from "../support/pack.js";
-import { ciTest } from "../support/tier.js";
+import { ciTest, isFull } from "../support/tier.js";
 
 /** What is in it, without the hashes in the names: everybody who installs it downloads that. */
 const FILES = [
@@ -55,8 +56,10 @@ test("it has these files and no others", () => {
 });
 
 test("no two of its files have the same content", () => {
-  assert.deepEqual(repeatedFiles(installed("")), []);
-  assert.deepEqual(repeatedFiles(join(dist, "embed")), []);
+  // Below the full tier, the site has the plain module in place of the compressed one.
+  const repeated = isFull ? [] : [[fileOf("klog.lzma", ".wasm"), "klog.wasm"]];
+  assert.deepEqual(repeatedFiles(installed("")), repeated);
+  assert.deepEqual(repeatedFiles(join(dist, "embed")), repeated);
 });
 
 test("it exports the same files as the package that npm builds from Git", () => {

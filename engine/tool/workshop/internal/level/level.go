@@ -6,7 +6,7 @@
 //  1. Write a file like commit.go, and list it in Tracks. Its starting program must work without a
 //     fault, and its goal with any data. A new call is a row in world/calls.go, and a method in its
 //     service's file.
-//  2. In workshop/testdata/LEVEL.txtar, write holds.solution, a correct program of another design,
+//  2. In judge/testdata/LEVEL.txtar, write holds.solution, a correct program of another design,
 //     and four wrong ones. A name such as fails1.commits-first gives the fewest faults that break
 //     the program.
 //  3. Run the command below, and read the new verdicts in testdata/*.txt. The test also deletes and
