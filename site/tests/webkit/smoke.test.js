@@ -44,7 +44,7 @@ test("WebKitGTK", async (t) => {
     const unindented = solutionOf("commit").replace(/^ +/gm, ""); // the editor indents by itself
     await browser.type("klog-workshop", unindented);
     await browser.press("klog-workshop", pattern("en", "workshop.judge"));
-    await browser.expectText("klog-workshop", "[data-verdict=holds] h2", /could not break/);
+    await browser.expectText("klog-workshop", "[data-verdict] h2", /^We could not break it/);
   });
   await t.test("runs offline", async () => {
     await browser.goto(`${server.origin}/en/`);
