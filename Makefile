@@ -61,7 +61,7 @@ quick: .build/ci ## run the fast tests that are nearest to the files you have ed
 test: .build/ci ## run the fast tests in Go, Node and Chromium (TEST_TIER=ci or full adds slower ones)
 	@.build/ci
 
-test-all: .build/ci ## run the full tier: also other browsers, hosts, installs, crash matrices, mutations
+test-all: .build/ci ## run the full tier: also other browsers, hosts, installs, crash matrices, mutations (TEST_EXHAUSTIVE=1: every variant)
 	@.build/ci -all
 
 test-kafka: .build/ci ## compare with a real Kafka (KAFKA_VERSION=4.1.0 or 4.4.0); needs a JDK and Maven
@@ -76,7 +76,7 @@ test-groups: .build/ci ## run seven clients' group consumers and 20 kills agains
 test-transactions: .build/ci ## run three clients' transactions, and Kafka Streams through 20 kills, against klog serve
 	@.build/ci transactions
 
-browsers: .build/ci ## run all browser tests (Chromium, Firefox, WebKit) and the site generator examples
+browsers: .build/ci ## run every variant of the Node and browser tests (Chromium, Firefox, WebKit, site generators)
 	@TEST_EXHAUSTIVE=1 .build/ci -all -only tools,npm,build,node,browser,firefox,webkit,generators
 
 lint: .build/ci ## run the static checks: gofmt, go vet, staticcheck, tsc, ESLint, ruff, mypy, actionlint

@@ -145,7 +145,9 @@
 //
 // partition, batch, vfs, scenario, kafkaapi, demo, kerr and trace are supported, with the types
 // that they expose. The other packages may change in any release, also those in a supported
-// package's folder. No program that prints a demo may import demo/golden.
+// package's folder. Outside the engine, scripts/kafkatest is supported too.
+//
+// No program that prints a demo may import demo/golden.
 //
 // # What is not here
 //
