@@ -9,6 +9,7 @@ import { freePort } from "../support/free-port.js";
 
 const AT_REST_MS = 300;
 const ENTER_KEY = "\uE007";
+const CONTROL_KEY = "\uE009"; // it stays down until its command ends
 
 /** Waits until an assertion passes. */
 const eventually = (assertion) => expect(assertion).toPass({ timeout: 60_000 });
@@ -74,7 +75,8 @@ export async function startBrowser(t) {
     /** Replaces the text of the first text area, by the keyboard. */
     async type(scope, text) {
       const area = await find(scope, "textarea", /(?:)/);
-      await send("POST", `/element/${area}/clear`, {});
+      // WebDriver's own "clear" fires no input event, so the next render would restore the text.
+      await send("POST", `/element/${area}/value`, { text: `${CONTROL_KEY}a` });
       await send("POST", `/element/${area}/value`, { text: text.replaceAll("\n", ENTER_KEY) });
     },
     expectText: find,
