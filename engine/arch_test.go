@@ -59,7 +59,7 @@ var layers = []string{
 	"internal/server/txn",
 	"internal/server/replica internal/server/delay internal/server/group",
 	"partition batch/codec",
-	"internal/storage/txnindex",
+	"internal/storage/txnindex internal/storage/dataroot",
 	"segment internal/storage/cleaner",
 	"internal/storage/resync internal/storage/atomicfile",
 	"internal/format/request internal/text/narration internal/fault",

@@ -129,7 +129,7 @@ func TestAPartitionThatChangedAfterACleanStopIsRecovered(t *testing.T) {
 				strings.Contains(f.warnings.String(), "recovery truncated") != c.truncated {
 				t.Errorf("it read %d bytes, and warned: %s", read, &f.warnings)
 			}
-			if strings.Contains(f.warnings.String(), "lost offsets 19..19") != (c.wantEnd == 19) {
+			if strings.Contains(f.warnings.String(), "from offset 19 on") != (c.wantEnd == 19) {
 				t.Errorf("it warned: %s", &f.warnings)
 			}
 			if end := f.fetch(fetchRequest("t", 0)).HighWatermark; end != int64(c.wantEnd) {

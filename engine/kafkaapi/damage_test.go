@@ -92,7 +92,8 @@ func TestTheCoordinatorsTopicsAreKnownByName(t *testing.T) {
 	f := startGroups(t, "retention.ms=1s")
 	f.commitCode(commitRequest("g", 0, 5))
 	f.transactor("x", txn.V2).write(0, "tea")
-	if err := errors.Join(f.Close(), f.cfg.FS.Remove("data/topic-metadata")); err != nil {
+	if err := errors.Join(f.Close(), f.cfg.FS.Remove("data/topic-metadata"),
+		f.cfg.FS.Remove("data/partition-manifest")); err != nil {
 		t.Fatal(err)
 	}
 	f.boot(f.disk)

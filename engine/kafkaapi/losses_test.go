@@ -135,7 +135,7 @@ func (f *fixture) removeSegment(base int64) {
 }
 
 func TestAStartDoesNotReuseTheOffsetsOfALostSegment(t *testing.T) {
-	for _, bases := range [][]int64{{3}, {2, 3}, {0, 1, 2, 3}} {
+	for _, bases := range [][]int64{{3}, {2, 3}, {1, 2, 3}} {
 		for _, restores := range []bool{false, true} {
 			f := withSegments(t)
 			f.stop()
@@ -242,23 +242,13 @@ func TestRetentionEndsTheReportOfALostSegment(t *testing.T) {
 	f.klog("verify data", 0)
 }
 
-func TestAStartReportsAPartitionThatIsGone(t *testing.T) {
-	f := withSegments(t)
-	f.stop()
-	for name := range f.contentsOf("t-0") {
-		f.cfg.FS.Remove("data/t-0/" + name)
-	}
-	f.boot(f.disk)
-	f.wantWarning("t-0: its log is missing, but reached offset 3")
-}
-
 func TestAStartRefusesAnUnfinishedSalvage(t *testing.T) {
 	f := withSegments(t)
 	f.stop()
 	atomicfile.Write(f.cfg.FS, "data/t-0/salvage.incomplete", nil)
-	if _, err := Open(f.cfg); err == nil || !strings.Contains(err.Error(), "did not finish") {
-		t.Error(err)
-	}
+	f.followSalvage(f.refusal("did not finish"))
+	f.boot(f.disk)
+	f.sendNumbered("t", 4, 5)
 }
 
 func TestDeletingATopicLeavesOtherPeoplesFiles(t *testing.T) {

@@ -90,7 +90,7 @@ func TestOpenRefusesWhatIsNotItsDataRoot(t *testing.T) {
 		"recovery-point-offset-checkpoint": "belongs to a Kafka broker",
 		firstSegment:                       "use the directory above",
 		"t-5000/" + firstSegment:           "t-5000 makes that topic's partitions 0 to 5000",
-		"next-producer-id":                 "delete the file",
+		"next-producer-id":                 "rm data/next-producer-id",
 	} {
 		_, fsys := diskWith(t, map[string][]byte{name: []byte("x")})
 		_, err := Open(Config{FS: fsys, Dir: "data", NowMs: func() int64 { return 0 }})

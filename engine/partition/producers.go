@@ -20,7 +20,7 @@ import (
 
 // A snapshot is named after an offset, and holds the producer state below that offset. It is
 // written only when the log is durable up to there. It can always be rebuilt from the log.
-const snapshotSuffix = ".snapshot"
+const snapshotSuffix = kafkafmt.SnapshotSuffix
 
 // takesSnapshots reports whether the producer state is saved. An open transaction and a fenced
 // epoch must outlive the batches that they come from.

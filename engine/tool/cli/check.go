@@ -23,7 +23,7 @@ func (env Env) check(typed string, out *report) string {
 	}
 	t.SkipSegment = func(first, last int64) bool { return !out.filter.hasOffsets(first, last) }
 	if root := inspect.ListRoot(t); root != nil {
-		if len(root.Partitions) == 0 {
+		if len(root.Partitions)+len(root.Faults)+len(root.Deletions) == 0 {
 			out.Note(t.Label, "this data directory has no partitions")
 		}
 		out.root(root)
@@ -87,6 +87,12 @@ func (r *report) root(root *inspect.Root) {
 	for _, label := range root.Misnamed {
 		r.Fault(&inspect.Fault{File: label,
 			Reason: label + ": not named TOPIC-N, so Kafka does not start; move it elsewhere"})
+	}
+	for _, n := range root.Deletions {
+		r.Note(n.File, n.Text)
+	}
+	for _, f := range root.Faults {
+		r.Fault(f)
 	}
 	for _, t := range root.Files {
 		walk(t)

@@ -20,7 +20,12 @@ func (env Env) recover(w cliargs.Args, out *report) string {
 	if err != nil {
 		return describe(t, err)
 	}
-	if inspect.ListRoot(t) != nil {
+	if w.On("accept-loss") {
+		return acceptLoss(t, w.On("dry-run"), out)
+	}
+	if root := inspect.ListRoot(t); root != nil && len(root.Faults) > 0 {
+		return root.Faults[0].Reason
+	} else if root != nil {
 		return t.Label + " is a data directory: specify one of its partition directories"
 	}
 	if dir, ok := w.Value("salvage"); ok {
@@ -129,4 +134,23 @@ func (env Env) salvage(t *inspect.Target, dir string, w cliargs.Args, out *repor
 	out.field("result", "; ", result)
 	out.shut()
 	return ""
+}
+
+var acceptedShape = shape{"accepted", "", []named{{"nextOffset", ": next offset ", false}}}
+
+func acceptLoss(t *inspect.Target, dry bool, out *report) string {
+	labels, err := inspect.AcceptLoss(t, dry)
+	result := "would get an empty log"
+	if !dry {
+		result = "has an empty log, so new records reuse the lost offsets"
+	}
+	for _, label := range labels {
+		out.told(&acceptedShape, label, 0)
+		out.field("result", "; ", result)
+		out.shut()
+	}
+	if err == nil && len(labels) == 0 {
+		out.Note(t.Label, "no partition is missing")
+	}
+	return describe(t, err)
 }

@@ -41,7 +41,9 @@ var tools = []demo.Spec{
 			{Name: "force", JSON: "force", Kind: demo.KindBool,
 				Help: "accept losing intact batches, or changing a transaction's outcome"},
 			{Name: "salvage", JSON: "salvage", Kind: demo.KindPath,
-				Help: "copy all intact batches to this new directory instead of truncating"}}},
+				Help: "copy all intact batches to this new directory instead of truncating"},
+			{Name: "accept-loss", JSON: "acceptLoss", Kind: demo.KindBool,
+				Help: "give each missing partition of a klog serve directory an empty log"}}},
 }
 
 const checkNote = `PATH is a file, a partition directory, a broker's data directory, or - for
@@ -56,6 +58,7 @@ var toolNotes = []string{checkNote, checkNote,
 A damaged tail is moved to NAME.cut. If intact batches follow the damage, or the file does
 not look like a log, only --force cuts it. Damaged indexes are rebuilt; for a directory,
 that includes those of older segments. recover refuses a partition that a broker is using.
+With --accept-loss, PATH is a data directory of klog serve.
 `}
 
 func takesManyPaths(spec demo.Spec) bool { return spec.Name == "dump" || spec.Name == "verify" }
@@ -110,7 +113,9 @@ func usageFault(spec demo.Spec, w cliargs.Args) string {
 	if f := newFilter(w); f.from > f.to {
 		return "--from-offset is greater than --to-offset"
 	}
-	if dir, ok := w.Value("salvage"); ok {
+	if dir, ok := w.Value("salvage"); ok && w.On("accept-loss") {
+		return "--salvage is for a partition and --accept-loss for a data directory: use one of them"
+	} else if ok {
 		return PathFault("--salvage", dir)
 	}
 	return ""

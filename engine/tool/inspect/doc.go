@@ -6,6 +6,7 @@
 //	ListRoot    lists the partitions and files of a data root
 //	Repair      truncates one segment's damaged tail, in place, and saves that tail
 //	Salvage     copies all intact batches to a new directory
+//	AcceptLoss  gives the missing partitions of a data root of klog serve an empty log
 //
 // A file's name selects its format. A file that is named directly and has an unknown name is
 // read as a segment, whose base offset comes from its first batch.

@@ -328,6 +328,9 @@ func recovers(t *testing.T, fsys vfs.FS, target, log string, dry inspect.Report,
 			for _, index := range []string{stem + ".index", stem + ".timeindex"} {
 				want[index] = get(t, fsys, index)
 			}
+			if r.Later == 0 {
+				want[path.Join(path.Dir(log), "log.shortened")] = nil
+			}
 		}
 	}
 	unchanged(t, "recovering", want, allFiles(t, fsys))

@@ -17,7 +17,7 @@ import (
 
 // File formats, identified by the end of a name. Package segment has the other three.
 const (
-	snapshotSuffix   = ".snapshot"
+	snapshotSuffix   = kafkafmt.SnapshotSuffix
 	txnIndexSuffix   = ".txnindex"
 	swapSuffix       = ".swap"
 	kraftSuffix      = ".checkpoint"
@@ -31,7 +31,7 @@ var (
 	indexSuffixes = []string{segment.IndexSuffix, segment.TimeIndexSuffix, txnIndexSuffix}
 	formats       = append([]string{segment.LogSuffix, snapshotSuffix, kraftSuffix, offsetsSuffix,
 		leaderEpochsName, metadataName, incompleteName, kafkafmt.LogStartSuffix,
-		kafkafmt.ManifestFile}, indexSuffixes...)
+		kafkafmt.ManifestFile, kafkafmt.ShortenedFile}, indexSuffixes...)
 	// A broker's files that are recognized but not decoded.
 	uncheckedNames = append([]string{vfs.LockFileName, cleanShutdownName, propertiesName,
 		"quorum-state"}, serveNames...)
@@ -65,7 +65,8 @@ func classify(name string) (format, leftover string) {
 			return suffix, leftover
 		}
 	}
-	if slices.Contains(uncheckedNames, name) || name == kafkafmt.TopicsFile {
+	if slices.Contains(uncheckedNames, name) || name == kafkafmt.TopicsFile ||
+		name == kafkafmt.PartitionsFile {
 		return name, leftover
 	}
 	return "", leftover
@@ -191,7 +192,14 @@ type Root struct {
 	Files      []*Target // Kafka's own files, such as its offset checkpoints
 	Misnamed   []string  // labels of directories whose names stop a broker, if one uses this root
 	Ignored    []string  // labels of everything else
+
+	// These are only for a root of klog serve.
+	Faults    []*Fault // why it does not start, whatever its partitions hold
+	Deletions []Note   // of topics, which a crash has interrupted
 }
+
+// Note is a remark about a file.
+type Note struct{ File, Text string }
 
 // ListRoot returns the content of t, following symbolic links to directories, or nil if t is not
 // a readable data root.
@@ -203,7 +211,14 @@ func ListRoot(t *Target) *Root {
 	// A controller's root lacks this file, and may hold any directory.
 	isBroker := l.has("recovery-point" + offsetsSuffix)
 	root := &Root{}
+	var covered []string
+	if l.isServed() {
+		covered = root.survey(t)
+	}
 	for _, f := range l.others {
+		if slices.Contains(covered, path.Base(f.name)) {
+			continue
+		}
 		child := *t
 		child.Name, child.Label = f.name, f.Label
 		misnamed := isBroker && !f.regular && child.stopsBroker()
@@ -219,7 +234,7 @@ func ListRoot(t *Target) *Root {
 			root.Ignored = append(root.Ignored, f.Label)
 		}
 	}
-	if len(root.Partitions) == 0 && !l.has(propertiesName) {
+	if len(root.Partitions) == 0 && !l.has(propertiesName) && !l.isServed() {
 		return nil
 	}
 	return root

@@ -66,8 +66,8 @@ type RepairReport struct {
 
 // Repair truncates a file, or the last segment of a directory, at its first bad batch. It saves
 // the tail as NAME.cut, or NAME.cut.1 and so on, rebuilds the segment's indexes, and sets aside
-// producer snapshots beyond the new log end. It changes nothing in a healthy log. It holds the
-// directory's lock and Kafka's lock of the data root.
+// producer snapshots beyond the new log end. It marks a shortened log for klog serve. It changes
+// nothing in a healthy log. It holds the directory's lock and Kafka's lock of the data root.
 //
 // Durability: the tail is durable before the log is cut, and all changes are on success. After
 // a crash or an error, calling it again makes the directory consistent.
@@ -87,6 +87,7 @@ func Repair(t *Target, o RepairOptions) (RepairReport, error) {
 	defer unlock()
 	f := l.segments[len(l.segments)-1]
 	p := repair{t: t, RepairOptions: o, cut: cut{f: f, dataEnd: f.Size}}
+	p.mayBeServed = t.mayBeServed(l)
 	p.File, p.Older = f.Label, int64(len(l.segments)-1)
 	if f.Named {
 		err = p.listPartition(l)
@@ -155,6 +156,7 @@ type repair struct {
 	dir          listing // of the partition
 	older, later []*File
 	isDir        bool // the target is the directory
+	mayBeServed  bool
 
 	transactional bool // the segment has a transactional batch
 	closed        bool // see isClosed
@@ -280,11 +282,20 @@ func (p *repair) checkCut() error {
 	return nil
 }
 
+// isShortened reports whether the partition's log will end before it once did.
+func (p *repair) isShortened() bool {
+	return p.cut.f.isSegment() && p.Later == 0 && p.lostBatches()
+}
+
 func (p *repair) apply(interrupted func() bool) (err error) {
+	p.cut.marks = p.mayBeServed && p.isShortened()
 	if p.Dropped > 0 {
-		if p.Cut, err = p.t.truncate(p.cut, interrupted); err != nil {
-			return err
-		}
+		p.Cut, err = p.t.truncate(p.cut, interrupted)
+	} else {
+		err = p.t.mark(p.cut)
+	}
+	if err != nil {
+		return err
 	}
 	if err = p.repairSidecars(); err != nil && p.Dropped > 0 {
 		err = fmt.Errorf("%s was truncated; run recover again to update its indexes and snapshots: %w",

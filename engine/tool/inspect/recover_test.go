@@ -179,9 +179,13 @@ func (f *callsFile) Truncate(n int64) error {
 
 func TestTheTailIsDurableBeforeTheLogIsCut(t *testing.T) {
 	steps := []string{"append " + name + ".cut.tmp", "sync " + name + ".cut.tmp", "syncdir " + dir,
-		"truncate " + name, "sync " + name}
+		"syncdir " + dir, "truncate " + name, "sync " + name}
+	const syncOfTheMark = 3 // it cannot fail alone, since a call fails by its name
 	torn := append(kafka(t), "torn"...)
 	for i := 0; i <= len(steps); i++ {
+		if i == syncOfTheMark {
+			continue
+		}
 		fsys := &calls{FS: fresh(t)}
 		if i < len(steps) {
 			fsys.failAt = steps[i]

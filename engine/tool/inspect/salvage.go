@@ -56,7 +56,8 @@ func Salvage(t, dst *Target, o SalvageOptions, v Visitor) (SalvageReport, error)
 	quiet := *t
 	quiet.Quiet, quiet.Entries = true, false
 	s := salvage{t: &quiet, v: v, listing: l, logEnd: math.MaxInt64,
-		txns: t.newTransactions(l.dir), SalvageOptions: o, firstLost: math.MaxInt64}
+		txns: t.newTransactions(l.dir), SalvageOptions: o, firstLost: math.MaxInt64,
+		shortened: l.has(kafkafmt.ShortenedFile) || l.has(incompleteName)}
 	if err := s.sortSources(); err != nil {
 		return SalvageReport{}, err
 	}
@@ -77,7 +78,9 @@ type salvage struct {
 	SalvageReport
 	out     *output
 	sources []*source
-	missing []*File // segments: see findMissing
+	missing []lostSegment // see findMissing
+
+	shortened bool // the copy ends before the log once did
 
 	damagedIn string // label of the file, if data was skipped since the last copied batch
 	tornLast  int64  // the last offset of that data if it is one batch, or else -1
@@ -167,6 +170,11 @@ func (s *salvage) run() error {
 			return err
 		}
 	}
+	if s.shortened && s.single == nil && s.t.mayBeServed(s.listing) {
+		if _, err := s.out.create(kafkafmt.ShortenedFile, s.segments[0]); err != nil {
+			return err
+		}
+	}
 	return s.copyMetadata()
 }
 
@@ -178,7 +186,8 @@ func (s *salvage) copyMetadata() error {
 			// A later snapshot would acknowledge the retry of a batch that was lost.
 			f.format == snapshotSuffix && f.Base <= min(s.firstLost, s.NextOffset, s.txns.staleFrom)
 		switch {
-		case s.indexesASegment(f), f.format == vfs.LockFileName, f.format == kafkafmt.ManifestFile:
+		case s.indexesASegment(f), f.format == vfs.LockFileName, f.format == kafkafmt.ManifestFile,
+			f.format == kafkafmt.ShortenedFile:
 		case f.leftover != "":
 			s.note(f.Label, "not copied: %s", f.leftover)
 		case slices.Contains(indexSuffixes, f.format):

@@ -107,6 +107,7 @@ func (s *salvage) copySegment(i int, src *source) error {
 	if last := indexes.finish(); last > 0 && r.err == nil {
 		s.note(src.Label, lostTailNote, last)
 		txnIndex.lose()
+		s.shortened = s.shortened || limit == math.MaxInt64
 	}
 	txnIndex.finish()
 	if err := cmp.Or(r.err, txnIndex.readError()); err != nil {

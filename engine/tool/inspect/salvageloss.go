@@ -28,7 +28,7 @@ func (s *salvage) findMissing() error {
 		}
 	}
 	for _, f := range s.missing {
-		s.note(f.Label, "missing, although %s lists it", kafkafmt.ManifestFile)
+		s.note(f.Label, "%s", f.state)
 		s.NextOffset = min(s.NextOffset, f.Base)
 	}
 	return nil
@@ -57,6 +57,7 @@ func (s *salvage) loseTail() {
 			end = max(end, f.Base)
 		}
 	}
+	s.shortened = s.shortened || end > s.NextOffset || s.damagedIn != ""
 	if end > s.NextOffset {
 		s.damagedIn = cmp.Or(s.damagedIn, s.t.Label)
 		s.txns.lose(s.damagedIn)

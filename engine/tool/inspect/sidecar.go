@@ -109,7 +109,12 @@ func (w *walker) decodeSidecar(f *File, r *io.SectionReader) (summary string, er
 		}
 	case kafkafmt.TopicsFile:
 		summary = "klog serve state file, settings not checked, topics"
-		err = kafkafmt.ReadTopicsFile(r, func(fields []string) bool { count++; return len(fields) > 1 })
+		err = kafkafmt.ReadTopicsFile(r, func(string, [16]byte, []string) bool { count++; return true })
+	case kafkafmt.PartitionsFile:
+		names, err := kafkafmt.ReadPartitionsFile(r)
+		return fmt.Sprint("klog serve's list of partitions, entries ", len(names)), err
+	case kafkafmt.ShortenedFile:
+		return "the log has lost its last records, so klog serve lowers any commit beyond its end", nil
 	case leaderEpochsName:
 		summary = "leader epochs"
 		err = kafkafmt.ReadLeaderEpochs(r, func(epoch, start int64) {

@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/storage/dataroot"
 	"kaenlog/engine/vfs"
 )
 
@@ -25,6 +26,15 @@ type cut struct {
 	dataEnd int64  // only zeros were seen from here on
 	save    bool   // copy the tail to a new file first
 	markers []byte // restored ABORT markers, to append after the cut
+	marks   bool   // the directory gets kafkafmt.ShortenedFile
+}
+
+// mark comes before the changes that remove the evidence of the loss.
+func (t *Target) mark(c cut) error {
+	if !c.marks {
+		return nil
+	}
+	return dataroot.MarkShortened(t.FS, path.Dir(c.f.name))
 }
 
 // unchanged detects a writer that holds no lock: the file has grown, or its preallocated space
@@ -73,6 +83,9 @@ func (t *Target) truncate(c cut, interrupted func() bool) (saved string, err err
 		}
 		saved = f.Label + suffix
 		syncing = "the tail is saved in " + saved + ", syncing "
+	}
+	if err := t.mark(c); err != nil {
+		return "", doing("marking the loss in ", f, err)
 	}
 	if err := log.Truncate(c.pos); err != nil {
 		return "", doing("truncating ", f, err)

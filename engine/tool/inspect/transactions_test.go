@@ -333,7 +333,8 @@ func TestALogStartThatKafkaWouldIgnoreIsReported(t *testing.T) {
 }
 
 func TestAnEmptyTopicsFileIsAFault(t *testing.T) {
-	for text, healthy := range map[string]bool{"": false, "0\n1\norders id\n": true} {
+	for text, healthy := range map[string]bool{"": false, "0\n1\norders id\n": false,
+		"0\n1\norders AQIDBAUGBwgJCgsMDQ4PEA\n": true} {
 		fsys := filesOf(t, map[string][]byte{"topic-metadata": []byte(text)})
 		if got := faultPositions(t, fsys, "topic-metadata"); (got == "") != healthy {
 			t.Errorf("%q: faults at %q", text, got)

@@ -21,6 +21,11 @@ func Walk(t *Target, records bool, v Visitor) error {
 	}
 	w := &walker{t: t, v: v, records: records, listing: l, logEnd: math.MaxInt64,
 		txns: t.newTransactions(l.dir)}
+	if l.single == nil && !t.Quiet && t.isBeingDeleted() {
+		if w.note(t.Label, deletionNote); !t.Entries { // a dump still lists what is left
+			return nil
+		}
+	}
 	if l.single != nil && !l.single.holdsBatches() {
 		return w.singleFile(l.single)
 	}

@@ -11,7 +11,14 @@ import (
 const (
 	ManifestFile      = "segment-manifest"   // lists the segments: see package segment
 	SalvageMarkerFile = "salvage.incomplete" // a salvage into this directory has not finished
+
+	// ShortenedFile is empty. It says that the log has lost its last records, and that klog serve
+	// has not started on it since.
+	ShortenedFile = "log.shortened"
 )
+
+// SnapshotSuffix ends the name of a producer snapshot, which begins with the log end of its time.
+const SnapshotSuffix = ".snapshot"
 
 // EncodeManifest returns a ManifestFile. It has a checkpoint's layout, with a base offset on each
 // line.
@@ -53,12 +60,13 @@ func IsPartitionFile(name string) bool {
 	}
 	offset, kind, _ := strings.Cut(name, ".")
 	if len(offset) != 20 || !isDigits(offset) {
-		return name == ManifestFile || name == "leader-epoch-checkpoint" || name == "partition.metadata"
+		return slices.Contains([]string{ManifestFile, ShortenedFile, "leader-epoch-checkpoint",
+			"partition.metadata"}, name)
 	}
 	if end, isSwapMarker := strings.CutPrefix(kind, "until-"); isSwapMarker {
 		return isDigits(end)
 	}
-	return slices.Contains([]string{".log", ".index", ".timeindex", ".txnindex", ".snapshot",
+	return slices.Contains([]string{".log", ".index", ".timeindex", ".txnindex", SnapshotSuffix,
 		LogStartSuffix}, "."+kind)
 }
 

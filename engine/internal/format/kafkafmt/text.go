@@ -8,13 +8,6 @@ import (
 	"strings"
 )
 
-// The files that klog serve adds to Kafka's layout of a data root.
-const (
-	ProducerIDFile    = "next-producer-id"
-	CleanShutdownFile = "clean-shutdown"
-	TopicsFile        = "topic-metadata"
-)
-
 // Bytes returns a reader of a file's content, for the functions of this package.
 func Bytes(data []byte) *io.SectionReader {
 	return io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))
@@ -145,22 +138,4 @@ func IsTopicName(name string) bool {
 	const legal = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 	return name != "" && name != "." && name != ".." && len(name) <= 249 &&
 		strings.Trim(name, legal) == ""
-}
-
-// ReadTopicsFile visits the lines of a TopicsFile. Unlike a checkpoint it must not be empty, and it
-// must end in a newline, since a setting that is cut short may still be a number.
-//
-// Errors: as ReadCheckpoint.
-func ReadTopicsFile(r *io.SectionReader, topic func(fields []string) bool) error {
-	var last [1]byte
-	if r.Size() >= int64(len("0\n0\n")) {
-		if _, err := r.ReadAt(last[:], r.Size()-1); err != nil {
-			return err
-		}
-	}
-	if last[0] != '\n' {
-		return damaged(r.Size(), "the file is empty or cut short: expected a version, a count and the "+
-			"topics, with a newline after each")
-	}
-	return ReadCheckpoint(r, "NAME ID [SETTING=VALUE...], each id once", topic)
 }

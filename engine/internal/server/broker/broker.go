@@ -16,6 +16,8 @@
 //	clean.go, logstart.go              retention and compaction; DeleteRecords
 //	memory.go                          the limit on logs that are in memory
 //	root.go, recover.go, cleanstop.go  a data root that outlives the process
+//	record.go                          what it records about its topics and partitions
+//	shortened.go, lostmarkers.go       what a start corrects after a log has lost its end
 //	retry.go, damage.go                what follows a transient error, and a damaged batch
 //	groups.go, transactions.go         the two coordinators
 //	coordinators.go                    their start and their timer

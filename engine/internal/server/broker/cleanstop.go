@@ -12,6 +12,7 @@ import (
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/storage/dataroot"
 	"kaenlog/engine/internal/storage/txnindex"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
@@ -33,7 +34,9 @@ type stoppedPartition struct {
 func (b *Broker) fingerprint(name string) string {
 	dir := path.Join(b.cfg.Dir, name)
 	files, err := b.cfg.FS.ReadDir(dir)
-	logs := slices.DeleteFunc(slices.Clone(files), func(f vfs.Entry) bool { return !isSegment(f) })
+	logs := slices.DeleteFunc(slices.Clone(files), func(f vfs.Entry) bool {
+		return !dataroot.IsSegment(f)
+	})
 	if err != nil || len(logs) == 0 {
 		return ""
 	}
@@ -104,20 +107,12 @@ func (b *Broker) stoppedCleanly(name string) bool {
 	return recorded != "" && recorded == b.fingerprint(name)
 }
 
-// warnOfLostTail reports a log that has shrunk since the clean stop, even by whole batches.
-func (b *Broker) warnOfLostTail(p *Partition) {
-	if before, now := b.root.lastStop[p.Name()].logEnd, p.Log.LogEnd(); now < before {
-		b.warn("%s: has lost offsets %d..%d since the last stop, and new records will reuse them",
-			p.Name(), now, before-1)
-	}
-}
-
 // warnOfLostPartitions reports the partitions that had records at the clean stop, and are gone.
-func (b *Broker) warnOfLostPartitions() {
+// Only a data root without a manifest starts then.
+func (b *Broker) warnOfLostPartitions(survey *dataroot.Survey) {
 	for _, name := range slices.Sorted(maps.Keys(b.root.lastStop)) {
-		topic, index, _ := parsePartitionName(name)
-		t, logEnd := b.cfg.Metadata.Topic(topic), b.root.lastStop[name].logEnd
-		if logEnd > 0 && (t == nil || int(index) >= len(t.Partitions())) {
+		logEnd := b.root.lastStop[name].logEnd
+		if _, present := slices.BinarySearch(survey.Present, name); logEnd > 0 && !present {
 			b.warn("%s: its log is missing, but reached offset %d at the last stop", name, logEnd-1)
 		}
 	}

@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -154,11 +155,14 @@ func (b *Broker) isDormant(topic string) bool {
 	return dormant
 }
 
-// resumeCoordinators starts those whose topics the data root has, and finishes the transactions
-// that were decided.
+// resumeCoordinators starts those whose topics the data root has, finishes the transactions that
+// were decided, and corrects what refers to the records that a log has lost.
 func (b *Broker) resumeCoordinators() error {
 	if slices.ContainsFunc(b.Partitions(), (*Partition).hasOpenTransaction) {
 		b.dormant.Delete(TransactionsTopic)
+	}
+	if len(b.root.deleted)+len(b.root.shortened) > 0 {
+		b.dormant.Delete(OffsetsTopic)
 	}
 	for _, name := range [...]string{OffsetsTopic, TransactionsTopic} {
 		t := b.cfg.Metadata.Topic(name)
@@ -172,9 +176,20 @@ func (b *Broker) resumeCoordinators() error {
 			return err
 		}
 	}
-	b.pollCoordinators()
+	undecided, err := b.restoreMarkers()
+	if err != nil {
+		return err
+	}
+	refusal := b.refuseUndecided(undecided)
+	if refusal == nil { // or a new marker could decide those records
+		b.pollCoordinators()
+	}
+	// Also before a refusal, since the way past it leaves the log unmarked.
+	if err := cmp.Or(b.lowerCommits(), refusal); err != nil {
+		return err
+	}
 	b.warnOfHangingTransactions()
-	return nil
+	return b.unmarkShortened()
 }
 
 func (b *Broker) startCoordinator(t *meta.Topic) (err error) {
@@ -183,8 +198,8 @@ func (b *Broker) startCoordinator(t *meta.Topic) (err error) {
 	if t.Name == TransactionsTopic {
 		err = b.startTransactions(t, txn.Config{Settings: cluster.Settings.Txns,
 			NewProducerID: b.InitProducerID, Exists: exists})
-	} else if err = b.startGroups(t, exists); err == nil {
-		b.untilDone("offsets", b.dropDeletedOffsets) // a crash may have interrupted it
+	} else {
+		err = b.startGroups(t, exists)
 	}
 	if err != nil {
 		return fmt.Errorf("reading %s: %w", t.Name, err)
@@ -192,12 +207,18 @@ func (b *Broker) startCoordinator(t *meta.Topic) (err error) {
 	return nil
 }
 
-// dropDeletedOffsets deletes the offsets of the topics that do not exist.
-func (b *Broker) dropDeletedOffsets() (err error) {
-	if c := b.groups.Load(); c != nil {
-		_, err = c.call((*group.Coordinator).DropDeletedTopics)
+// dropStaleOffsets deletes the groups' offsets in those partitions of a topic that do not exist, so
+// that a new partition of the same name does not inherit them.
+func (b *Broker) dropStaleOffsets(topic string) error {
+	c := b.groups.Load()
+	if c == nil {
+		return nil
 	}
-	return err
+	_, err := c.call(func(g *group.Coordinator, nowMs int64) { g.DropStaleOffsets(topic, nowMs) })
+	if err != nil {
+		return fmt.Errorf("deleting the old offsets in the topic %s: %w", topic, errors.Unwrap(err))
+	}
+	return nil
 }
 
 // ListGroups returns all groups. Unlike Coordinator, it does not create their topic.

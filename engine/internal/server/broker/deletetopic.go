@@ -1,7 +1,6 @@
 package broker
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -11,6 +10,7 @@ import (
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/storage/dataroot"
 	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
@@ -22,7 +22,8 @@ import (
 //
 //  1. Create the marker, and sync. From here on the topic does not exist.
 //  2. Remove the topic's files and directories, and sync. Other people's files stay.
-//  3. Remove its line, and then the marker.
+//  3. Delete the groups' offsets in it, when a full disk has room again.
+//  4. Take it out of the manifest and the topics file, and then remove the marker.
 //
 // A start that finds a marker continues at step 2.
 
@@ -48,7 +49,6 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 	} else if meta.IsInternal(t.Name) {
 		return errInternal(t.Name)
 	}
-	defer b.untilDone("offsets", b.dropDeletedOffsets) // last, when a full disk has room again
 	b.root.idsByName = false
 	if err := b.createMarker(b.cfg.Dir, kafkafmt.DeletedTopicFile(id)); err != nil {
 		return fmt.Errorf("deleting the topic %s: %w", t.Name, err)
@@ -61,26 +61,47 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 	}
 	b.recountLogBytes()
 	b.root.deleted[t.Name] = id
-	b.untilDone("delete "+t.Name, func() error { return b.finishDeletion(t) })
+	d := dataroot.Deletion{Marker: kafkafmt.DeletedTopicFile(id), Topic: t.Name, ID: id}
+	for _, p := range t.Partitions() {
+		d.Dirs = append(d.Dirs, p.Name())
+	}
+	b.finishDeletion(d)
 	return nil
 }
 
-// finishDeletion does steps 2 and 3.
-func (b *Broker) finishDeletion(t *meta.Topic) error {
-	var dirs []string
-	for _, p := range t.Partitions() {
-		dirs = append(dirs, p.Name())
+// finishDeletion does steps 2 to 4, as soon as it can.
+func (b *Broker) finishDeletion(d dataroot.Deletion) {
+	b.untilDone(deletionTask(d.Topic), func() error {
+		err := b.removeTopic(d)
+		switch {
+		case err == nil:
+			b.removeMarker(b.cfg.Dir, d.Marker) // no new topic has its id
+		case oserr.Transient(err):
+			b.warn("%v; the broker keeps trying", err)
+		default:
+			b.warn("%v; fix the cause, and restart the broker", err)
+		}
+		return err
+	})
+}
+
+func deletionTask(topic string) string { return "delete " + topic }
+
+// removeTopic removes all that the data root has of a deleted topic, apart from its marker.
+func (b *Broker) removeTopic(d dataroot.Deletion) error {
+	if err := b.removePartitionDirs(d.Topic, d.Dirs...); err != nil {
+		return err
 	}
-	err := b.removePartitionDirs(t.Name, dirs...)
-	switch {
-	case err == nil:
-		delete(b.root.deleted, t.Name)
-		b.restoreTopicsFile()
-		b.removeMarker(b.cfg.Dir, kafkafmt.DeletedTopicFile(t.ID)) // no new topic has its id
-	case oserr.Transient(err):
-		b.warn("%v; the broker keeps trying", err)
-	default:
-		b.warn("%v; fix the cause, and restart the broker", err)
+	if err := b.dropStaleOffsets(d.Topic); err != nil {
+		return err
+	}
+	if err := b.saveManifest(); err != nil {
+		return err
+	}
+	delete(b.root.deleted, d.Topic)
+	err := b.saveTopics()
+	if err != nil {
+		b.root.deleted[d.Topic] = d.ID
 	}
 	return err
 }
@@ -170,39 +191,20 @@ func (b *Broker) removePartitionDir(name string) error {
 	return b.syncDir(dir)
 }
 
-// resumeDeletions finishes the deletions that a crash interrupted, before any topic is opened. It
-// takes their topics out of counts.
-func (b *Broker) resumeDeletions(stored map[string]meta.StoredTopic,
-	counts map[string]int64) error {
-	files, err := b.cfg.FS.ReadDir(b.cfg.Dir)
-	if err != nil {
-		return err
-	}
-	markers := map[string]bool{}
-	for _, f := range files {
-		if kafkafmt.IsDeletedTopicFile(f.Name) {
-			markers[f.Name] = true
-		}
-	}
-	if len(markers) == 0 {
+// resumeDeletions finishes the deletions that a crash has interrupted.
+func (b *Broker) resumeDeletions(deletions []dataroot.Deletion) error {
+	if len(deletions) == 0 {
 		return nil
 	}
 	// After a kill, a marker may not be durable yet.
 	if err := b.cfg.FS.SyncDir(b.cfg.Dir); err != nil {
 		return err
 	}
-	for _, f := range files {
-		name, _, ok := parsePartitionName(f.Name)
-		if ok && markers[kafkafmt.DeletedTopicFile(cmp.Or(stored[name].ID, meta.TopicID(name, 0)))] {
-			if err := b.removePartitionDirs(name, f.Name); err != nil {
-				return err
-			}
-			delete(counts, name)
-		}
-	}
-	for _, f := range files {
-		if markers[f.Name] {
-			b.removeMarker(b.cfg.Dir, f.Name)
+	for _, d := range deletions {
+		if d.Topic == "" {
+			b.removeMarker(b.cfg.Dir, d.Marker)
+		} else {
+			b.finishDeletion(d)
 		}
 	}
 	return nil

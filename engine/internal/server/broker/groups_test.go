@@ -98,8 +98,8 @@ func TestANewTopicDoesNotInheritOffsetsThatCouldNotBeDeleted(t *testing.T) {
 	must(t, f.commitOffset("g", 1, ""))
 	fsys.FailIf(false, failing("append"))
 	must(t, f.DeleteTopic(bills.ID))
-	if _, err := f.CreateTopic("bills", 1, nil, false); !errors.Is(err, syscall.ENOSPC) {
-		t.Fatalf("creating it again: %v", err)
+	if _, err := f.CreateTopic("bills", 1, nil, false); err == nil {
+		t.Fatal("it is created again while it has the old offsets")
 	}
 	fsys.FailIf(false, func(int, vfstest.Call) error { return nil })
 	_, err := f.CreateTopic("bills", 1, nil, false)

@@ -204,30 +204,3 @@ func (c *TxnCoordinator) isSettled(m txn.Marker, err error) bool {
 	}
 	return false
 }
-
-func (p *Partition) hasOpenTransaction() bool {
-	return p.Log.LastStableOffset() < p.Log.HighWatermark()
-}
-
-// warnOfHangingTransactions reports the open transactions that no marker will end.
-func (b *Broker) warnOfHangingTransactions() {
-	known := map[int64][]txn.Partition{} // by producer id
-	if c := b.transactions.Load(); c != nil {
-		all, _ := c.List() // it has warned
-		for _, d := range all {
-			known[d.Producer.ID] = d.Partitions
-		}
-	}
-	for _, p := range b.Partitions() {
-		if !p.hasOpenTransaction() {
-			continue
-		}
-		for _, s := range p.Log.Producers() {
-			if s.TransactionStart >= 0 && !slices.Contains(known[s.ID], p.name()) {
-				b.warn("%s: a transaction hangs, and read_committed stops at its offset %d: the "+
-					"coordinator does not know it; end it with kafka-transactions abort --topic %s "+
-					"--partition %d --start-offset %[2]d", p.Name(), s.TransactionStart, p.Topic.Name, p.Index)
-			}
-		}
-	}
-}

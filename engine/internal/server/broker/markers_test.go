@@ -247,6 +247,7 @@ func TestAStartWarnsOnlyOfATransactionThatTheCoordinatorDoesNotKnow(t *testing.T
 	}
 	must(t, f.Close())
 	f.removeNewPartition(TransactionsTopic + "-0")
+	must(t, f.cfg.FS.Remove(kafkafmt.PartitionsFile)) // as in a root of version 8
 	const advice = "abort --topic bills --partition 0 --start-offset 0"
 	if lines := warnings(); len(lines) != 2 || !strings.HasSuffix(lines[1], advice) ||
 		!strings.HasPrefix(lines[0], TransactionsTopic+"-0: its log is missing") {

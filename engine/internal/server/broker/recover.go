@@ -3,6 +3,7 @@ package broker
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"path"
 	"slices"
 
@@ -32,6 +33,7 @@ type RepairReport struct {
 	NextOffset int64
 	Cut        string // the file that holds the dropped bytes, or ""
 	BadStart   bool   // it refused the segment, which does not start like a batch
+	Misnamed   bool   // it refused the segment, whose batches contradict its name
 }
 
 // recoverPartition opens or creates a partition of a data root, ready to take requests.
@@ -40,13 +42,19 @@ type RepairReport struct {
 // continues in the highest epoch of its checkpoint and its log, and keeps the checkpoint up to
 // date, because that outlasts the batches.
 func (b *Broker) recoverPartition(m *meta.Partition) (*Partition, error) {
+	files, err := b.listPartition(m)
+	if err != nil {
+		return nil, err
+	}
+	before := b.readTraces(m, files)
 	log, err := b.recoverLog(m)
 	if err != nil {
 		return nil, err
 	}
-	if err := b.checkLostSegments(m, log); err != nil {
+	if err := b.checkLostSegments(m, log, before.emptied); err != nil {
 		return nil, errors.Join(err, log.Close())
 	}
+	b.checkLostTail(m, log, before)
 	saved, err := replica.ReadEpochs(b.cfg.FS, b.cfg.dir(m))
 	damaged := errors.Is(err, kafkafmt.ErrDamaged)
 	if err != nil && !damaged {
@@ -64,26 +72,50 @@ func (b *Broker) recoverPartition(m *meta.Partition) (*Partition, error) {
 	}
 	p.replica.LeadAlone(log, epochs)
 	m.Epoch = p.Epochs().Latest()
-	b.warnOfLostTail(p)
 	return p, nil
 }
 
-// checkLostSegments warns of the segments that somebody else has removed, and the broker serves the
-// rest. It fails if the log's end is among them, because new records would take their offsets, and
-// a backup would then no longer fit.
-func (b *Broker) checkLostSegments(m *meta.Partition, log *partition.Partition) error {
-	lost := log.LostSegments()
-	if len(lost) == 0 {
+// listPartition returns the files in a partition's directory, which need not exist yet.
+func (b *Broker) listPartition(m *meta.Partition) ([]vfs.Entry, error) {
+	dir := b.cfg.dir(m)
+	e, err := b.cfg.FS.Stat(dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	} else if !e.Dir { // a link could lead out of the data root
+		return nil, errors.New("a file or a symbolic link has the name of the partition's directory; " +
+			"set it aside with " + repairhint.SetAside(dir))
+	}
+	if _, err := b.cfg.FS.Stat(path.Join(dir, kafkafmt.SalvageMarkerFile)); err == nil {
+		return nil, errors.New("a salvage into this directory did not finish, so it lacks records; " +
+			"put the original back and salvage it again, or accept the loss with " +
+			repairhint.Salvage(dir))
+	}
+	return b.cfg.FS.ReadDir(dir)
+}
+
+// checkLostSegments warns of the segments that somebody else has removed or emptied, and the broker
+// serves the rest. It fails if the log's end is among them, because new records would take their
+// offsets, and a backup would then no longer fit.
+func (b *Broker) checkLostSegments(m *meta.Partition, log *partition.Partition,
+	emptied []int64) error {
+	missing := log.LostSegments()
+	if len(missing)+len(emptied) == 0 {
 		return nil
 	}
 	remedy := "restore the file from a backup or accept the loss with " +
 		repairhint.Salvage(b.cfg.dir(m))
-	if last := slices.Max(lost); last >= log.LogEnd() {
+	if len(missing) > 0 && slices.Max(missing) >= log.LogEnd() {
 		return fmt.Errorf("the last segment %s is missing, and new records would reuse its offsets; %s",
-			segment.FileName(last, segment.LogSuffix), remedy)
+			segment.FileName(slices.Max(missing), segment.LogSuffix), remedy)
 	}
-	for _, base := range lost {
+	for _, base := range missing {
 		b.warn("%s: the segment %s is missing, with any records in it; stop the broker, and %s",
+			m.Name(), segment.FileName(base, segment.LogSuffix), remedy)
+	}
+	for _, base := range emptied {
+		b.warn("%s: the segment %s is empty, although its index has entries; stop the broker, and %s",
 			m.Name(), segment.FileName(base, segment.LogSuffix), remedy)
 	}
 	return nil
@@ -93,13 +125,6 @@ func (b *Broker) checkLostSegments(m *meta.Partition, log *partition.Partition) 
 // keeps a copy of the bytes that it cuts off, and refuses to cut intact batches.
 func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 	fsys, dir, cfg := b.cfg.FS, b.cfg.dir(m), b.logConfig(m, m.Topic.Settings())
-	if e, err := fsys.Stat(dir); err == nil && !e.Dir { // a link could lead out of the data root
-		return nil, errors.New("a file or a symbolic link has the name of the partition's directory")
-	}
-	if _, err := fsys.Stat(path.Join(dir, kafkafmt.SalvageMarkerFile)); err == nil {
-		return nil, errors.New("a salvage into this directory did not finish, so it lacks records; " +
-			"put the original back, and salvage it again")
-	}
 	cfg.CleanStop, cfg.KeepManifest = b.stoppedCleanly(m.Name()), fsys.Durable()
 	log, err := partition.Open(fsys, dir, cfg)
 	if err != nil || log.TornBytes() == 0 {
@@ -122,14 +147,22 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 		req.Force = true
 		r, err = b.cfg.Repair(req)
 	}
-	if errors.Is(err, segment.ErrIntactBatches) || r.BadStart && r.Good > 0 {
+	switch {
+	case errors.Is(err, segment.ErrIntactBatches), r.BadStart && r.Good > 0:
 		return nil, fmt.Errorf("%w; %s", err, repairhint.SalvageOrCut(dir))
+	case r.BadStart:
+		return nil, fmt.Errorf("%w; restore the file from a backup, or accept the loss with %s", err,
+			repairhint.Cut(dir))
+	case r.Misnamed:
+		return nil, fmt.Errorf("%w; to name the segments by their batches, run %s", err,
+			repairhint.Salvage(dir))
 	}
 	// Without space for the copy, a tail that holds no intact batch is not worth refusing to start.
 	unsaved := oserr.DiskFull(err) && r.Good == 0
 	if err != nil && !unsaved {
 		return nil, fmt.Errorf("recovering: %w", err)
 	}
+	b.markShortened(m)
 	cfg.CleanStop = false
 	if log, err = partition.Open(fsys, dir, cfg); err != nil {
 		return nil, err

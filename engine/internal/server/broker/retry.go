@@ -33,6 +33,13 @@ func (b *Broker) untilDone(name string, task func() error) {
 	}
 }
 
+// retryNow repeats a task if it is waiting.
+func (b *Broker) retryNow(name string) {
+	if task, waits := b.retries.tasks[name]; waits {
+		b.untilDone(name, task)
+	}
+}
+
 // pollRetries repeats the tasks if they are due. It returns when they are next, or math.MaxInt64.
 func (b *Broker) pollRetries() (nextMs int64) {
 	r := &b.retries

@@ -8,15 +8,14 @@ import (
 	"path"
 	"runtime"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/storage/dataroot"
 	"kaenlog/engine/internal/storage/oserr"
-	"kaenlog/engine/segment"
+	"kaenlog/engine/internal/text/repairhint"
 	"kaenlog/engine/vfs"
 )
 
@@ -29,12 +28,18 @@ var kafkaFiles = []string{"meta.properties", "bootstrap.checkpoint", "__cluster_
 
 // root is the state of a data root that the broker has locked.
 type root struct {
-	unlock   func()
-	lastStop map[string]stoppedPartition // during OpenRoot, after a clean stop
+	unlock func()
+
+	// These are by partition name, and empty after OpenRoot.
+	lastStop  map[string]stoppedPartition // after a clean stop
+	shortened map[string]bool             // see shortened.go
 
 	// These are guarded by Broker.admin.
 	createdMs int64               // of the newest topic; rises with each, so that ids differ
-	deleted   map[string][16]byte // topics whose files could not all be removed
+	deleted   map[string][16]byte // topics whose deletion is not finished
+
+	// absent holds the lines of the topics file for which the start found no partition.
+	absent map[string]meta.StoredTopic
 
 	// idsByName is set while a root in memory that began empty has deleted no topic. A topic's id
 	// then depends only on its name. Such a broker forgets its topics when it stops, and a client
@@ -46,21 +51,16 @@ type root struct {
 // locks the root, and opens and recovers the topics in it.
 //
 // Errors: the root is in use, belongs to a Kafka broker or is itself a partition; it is read-only;
-// it has too many partitions; damage that needs klog recover; the file system's. The broker is
-// closed then.
+// it has too many partitions; a missing partition, or damage, that needs klog recover; the file
+// system's. The broker is closed then.
 func (b *Broker) OpenRoot() error {
 	fsys, dir := b.cfg.FS, b.cfg.Dir
 	if err := vfs.MkdirAllSync(fsys, dir); err != nil {
 		return err
 	}
-	counts, err := b.listTopics() // first, so that a root of Kafka's is not even locked
-	if err != nil {
+	files, err := fsys.ReadDir(dir)
+	if err = cmp.Or(err, checkIsOurs(files)); err != nil { // so a root of Kafka's is not even locked
 		return err
-	}
-	emptyInMemory := false
-	if !fsys.Durable() {
-		files, err := fsys.ReadDir(dir)
-		emptyInMemory = err == nil && len(files) == 0
 	}
 	unlock, err := vfs.Lock(fsys, dir, vfs.LockOptions{})
 	if errors.Is(err, vfs.ErrInUse) {
@@ -69,70 +69,150 @@ func (b *Broker) OpenRoot() error {
 		return err
 	}
 	b.root = &root{unlock: sync.OnceFunc(unlock), deleted: map[string][16]byte{},
-		idsByName: emptyInMemory}
+		shortened: map[string]bool{}, idsByName: !fsys.Durable() && len(files) == 0}
 	b.cfg.Transactions.Check = b.askOwnCoordinator
-	if err := b.load(counts); err != nil {
+	if err := b.load(); err != nil {
 		return errors.Join(withRepair(err), b.Close())
 	}
 	return nil
 }
 
-// load reads the files of the data root, and opens topics with these numbers of partitions.
-func (b *Broker) load(counts map[string]int64) error {
+// load reads the files of the data root, and opens its topics.
+func (b *Broker) load() error {
+	fsys, dir := b.cfg.FS, b.cfg.Dir
 	if err := b.checkWritable(); err != nil {
 		return fmt.Errorf("it is not writable: %w", err)
 	}
-	if err := b.cfg.Metadata.ProducerIDs.Load(b.cfg.FS, b.cfg.Dir); err != nil {
+	if err := b.cfg.Metadata.ProducerIDs.Load(fsys, dir); err != nil {
 		return err
 	}
-	stored, err := meta.LoadTopics(b.cfg.FS, b.cfg.Dir)
+	stored, err := meta.LoadTopics(fsys, dir)
 	if err != nil {
-		return badTopicsFile(err)
+		return b.badTopicsFile(err)
+	}
+	survey, err := b.survey()
+	if err != nil {
+		return err
 	}
 	if b.root.lastStop, err = b.takeCleanStop(); err != nil {
 		return err
 	}
-	if err := b.resumeDeletions(stored, counts); err != nil {
+	if err := b.openTopics(survey, stored); err != nil {
 		return err
 	}
-	for _, name := range slices.Sorted(maps.Keys(counts)) {
-		overrides := stored[name].Overrides
-		if meta.IsInternal(name) {
-			if !slices.Contains(overrides, internalOverrides[0]) {
-				b.dormant.Store(name, true)
-			}
-			overrides = internalOverrides
-		}
-		t, err := b.cfg.Metadata.NewTopic(name, counts[name], overrides, 0)
-		if errors.Is(err, meta.ErrLimit) {
-			return fmt.Errorf("the directory %s makes that topic's partitions 0 to %d, and %w",
-				meta.PartitionName(name, int32(counts[name]-1)), counts[name]-1, err)
-		} else if err = cmp.Or(err, meta.CheckUnimplemented(overrides)); err != nil {
-			return badTopicsFile(fmt.Errorf("topic %s: %w", name, err))
-		}
-		t.ID = cmp.Or(stored[name].ID, t.ID)
-		if err := b.openTopic(t); err != nil {
-			return err
-		}
-		if _, listed := stored[name]; !listed && !meta.IsInternal(name) && cleans(t.Settings()) {
-			b.warn("%s has no line in %s, so the broker's retention and compaction apply to it", name,
-				kafkafmt.TopicsFile)
-		}
-		delete(stored, name)
-	}
-	b.warnOfLostPartitions()
+	b.warnOfLostPartitions(survey)
 	clear(b.root.lastStop)
-	if len(stored) > 0 {
-		b.restoreTopicsFile()
+	if err := b.resumeCoordinators(); err != nil {
+		return err
 	}
-	return b.resumeCoordinators()
+	return b.resumeDeletions(survey.Deletions)
 }
 
-// badTopicsFile must not suggest a start without the file. The broker's retention and compaction
-// would then apply to topics that were to keep their records.
-func badTopicsFile(err error) error {
+// survey fails if the data root lacks something that it has recorded.
+func (b *Broker) survey() (*dataroot.Survey, error) {
+	survey, err := dataroot.Take(b.cfg.FS, b.cfg.Dir)
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range survey.Misnamed {
+		b.warn("%.60q holds a log, but is ignored; to serve it, name it TOPIC-N, such as orders-0", name)
+	}
+	if faults := survey.Faults(b.cfg.Dir); len(faults) > 0 {
+		return nil, errors.New(faults[0].Text)
+	}
+	for _, d := range survey.Deletions {
+		if d.Topic != "" {
+			b.root.deleted[d.Topic] = d.ID
+		}
+	}
+	return survey, nil
+}
+
+// openTopics opens the topics that have a partition, and records those that are new.
+func (b *Broker) openTopics(survey *dataroot.Survey, stored map[string]meta.StoredTopic) error {
+	counts, listed := partitionCounts(survey.Present), partitionCounts(survey.Listed)
+	recorded := maps.Equal(counts, listed)
+	for _, name := range slices.Sorted(maps.Keys(counts)) {
+		line, hasLine := stored[name]
+		t, err := b.storedTopic(name, counts[name], line)
+		if err == nil && !hasLine {
+			err = b.checkLineless(t, listed[name] > 0)
+		}
+		if err == nil {
+			err = b.openTopic(t)
+		}
+		if err != nil {
+			return err
+		}
+		recorded = recorded && hasLine
+		delete(stored, name)
+	}
+	for name := range b.root.deleted {
+		delete(stored, name)
+	}
+	if b.root.absent = stored; !recorded {
+		b.recordTopics()
+	}
+	return nil
+}
+
+// partitionCounts returns the number of partitions of each topic: its highest index plus one.
+func partitionCounts(partitions []string) map[string]int64 {
+	counts := map[string]int64{}
+	for _, name := range partitions {
+		topic, index, _ := kafkafmt.ParsePartitionName(name)
+		counts[topic] = max(counts[topic], int64(index)+1)
+	}
+	return counts
+}
+
+// storedTopic returns the topic that a line of the topics file describes. The line may be zero.
+func (b *Broker) storedTopic(name string, count int64, line meta.StoredTopic) (*meta.Topic, error) {
+	overrides := line.Overrides
+	if meta.IsInternal(name) {
+		if !slices.Contains(overrides, internalOverrides[0]) {
+			b.dormant.Store(name, true)
+		}
+		overrides = internalOverrides
+	}
+	t, err := b.cfg.Metadata.NewTopic(name, count, overrides, 0)
+	if errors.Is(err, meta.ErrLimit) {
+		return nil, fmt.Errorf("the directory %s makes that topic's partitions 0 to %d, and %w",
+			meta.PartitionName(name, int32(count-1)), count-1, err)
+	} else if err = cmp.Or(err, meta.CheckUnimplemented(overrides)); err != nil {
+		return nil, b.badTopicsFile(fmt.Errorf("topic %s: %w", name, err))
+	}
+	t.ID = cmp.Or(line.ID, t.ID)
+	return t, nil
+}
+
+const rebuildTopics = "start the broker once without retention or compaction in its settings, " +
+	"and give the topics their own settings again"
+
+// checkLineless decides on a topic that has no line in the topics file. If the broker has served it
+// before, the line is lost. The broker's own settings must not delete its records then.
+func (b *Broker) checkLineless(t *meta.Topic, wasServed bool) error {
+	file := path.Join(b.cfg.Dir, kafkafmt.TopicsFile)
+	switch {
+	case meta.IsInternal(t.Name):
+	case wasServed && cleans(t.Settings()):
+		return fmt.Errorf("%s: the line of the topic %s is missing, so the broker's retention and "+
+			"compaction would apply to it; restore the file from a backup, or %s", file, t.Name,
+			rebuildTopics)
+	case wasServed:
+		b.warn("%s: the line of the topic %s is missing, so it has the broker's settings and a new id",
+			file, t.Name)
+	case cleans(t.Settings()):
+		b.warn("%s has no line in %s, so the broker's retention and compaction apply to it", t.Name,
+			kafkafmt.TopicsFile)
+	}
+	return nil
+}
+
+func (b *Broker) badTopicsFile(err error) error {
 	return fmt.Errorf("%s: %w; it has the topics' own settings, so correct it or restore it from a "+
-		`backup; the manual's page "Test broker" says how to rebuild it`, kafkafmt.TopicsFile, err)
+		"backup; to rebuild it, run %s, %s", kafkafmt.TopicsFile, err,
+		repairhint.SetAside(path.Join(b.cfg.Dir, kafkafmt.TopicsFile)), rebuildTopics)
 }
 
 // checkWritable creates and removes a file. A full disk passes, since retention may free it.
@@ -150,58 +230,18 @@ func (b *Broker) checkWritable() error {
 	return b.cfg.FS.Remove(name)
 }
 
-// listTopics returns the number of partitions of each topic: its highest index plus one.
-func (b *Broker) listTopics() (map[string]int64, error) {
-	files, err := b.cfg.FS.ReadDir(b.cfg.Dir)
-	if err != nil {
-		return nil, err
-	}
-	if slices.ContainsFunc(files, isSegment) {
-		return nil, errors.New("it is a partition; use the directory above it, where its own name " +
+// checkIsOurs refuses a directory that is a partition, or the data root of a Kafka broker.
+func checkIsOurs(files []vfs.Entry) error {
+	if slices.ContainsFunc(files, dataroot.IsSegment) {
+		return errors.New("it is a partition; use the directory above it, where its own name " +
 			"must be TOPIC-N, such as orders-0")
 	}
-	counts := map[string]int64{}
 	for _, f := range files {
 		isLock := f.Name == vfs.LockFileName && runtime.GOOS != "windows" // there, ours has that name
 		if isLock || slices.Contains(kafkaFiles, f.Name) {
-			return nil, fmt.Errorf("it belongs to a Kafka broker, which wrote %s; use another "+
+			return fmt.Errorf("it belongs to a Kafka broker, which wrote %s; use another "+
 				"directory, and copy into it any partitions that you want to read", f.Name)
 		}
-		if !f.Dir {
-			continue
-		}
-		name, index, named := parsePartitionName(f.Name)
-		switch inside, err := b.cfg.FS.ReadDir(path.Join(b.cfg.Dir, f.Name)); {
-		case err != nil && named:
-			return nil, err
-		case !holdsALog(inside):
-		case named:
-			counts[name] = max(counts[name], int64(index)+1)
-		default:
-			b.warn("%.60q holds a log, but is ignored; to serve it, name it TOPIC-N, such as orders-0",
-				f.Name)
-		}
 	}
-	return counts, nil
-}
-
-// parsePartitionName is the inverse of meta.PartitionName.
-func parsePartitionName(dir string) (topic string, index int32, ok bool) {
-	dash := strings.LastIndexByte(dir, '-')
-	n, err := strconv.ParseUint(dir[dash+1:], 10, 30)
-	topic, index = dir[:max(dash, 0)], int32(n)
-	return topic, index, err == nil && kafkafmt.IsTopicName(topic) &&
-		dir == meta.PartitionName(topic, index)
-}
-
-// holdsALog reports whether a directory with these files has a segment, or has lost all of them.
-func holdsALog(files []vfs.Entry) bool {
-	return slices.ContainsFunc(files, func(f vfs.Entry) bool {
-		return isSegment(f) || f.Name == kafkafmt.ManifestFile
-	})
-}
-
-func isSegment(f vfs.Entry) bool {
-	_, ok := segment.ParseFileName(f.Name, segment.LogSuffix)
-	return ok
+	return nil
 }

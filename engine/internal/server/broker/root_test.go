@@ -64,21 +64,20 @@ func TestATopicWithoutALineOpensWithAStableID(t *testing.T) {
 	}
 }
 
-func TestRemovingATopicsDirectoriesRemovesItsIDAndOverrides(t *testing.T) {
+func TestANewTopicDoesNotInheritFromOneWhoseDirectoriesAreGone(t *testing.T) {
 	f, bills := withBills(t)
-	must(t, f.Close())
+	must(t, errors.Join(f.commitOffset("g", 1, ""), f.Close()))
 	for _, p := range bills.Partitions() {
 		f.removeNewPartition(p.Name())
 	}
-	must(t, f.cfg.FS.SyncDir("."))
+	must(t, atomicfile.Remove(f.cfg.FS, kafkafmt.PartitionsFile)) // as in a root of version 8
 	must(t, f.boot(alone))
-	if stored, err := meta.LoadTopics(f.cfg.FS, "."); err != nil || len(stored) > 0 {
-		t.Errorf("stored: %v, %v", stored, err)
-	}
 	again, err := f.CreateTopic("bills", 1, nil, false)
-	if err != nil || again.ID == bills.ID || again.Settings().Compacts {
-		t.Errorf("%+v, %v", again, err)
+	must(t, errors.Join(err, f.boot(alone)))
+	if now := f.Metadata().Topic("bills"); again.ID == bills.ID || now.Settings().Compacts {
+		t.Errorf("%+v", now)
 	}
+	f.wantOffset("g", -1)
 }
 
 // Guessing could apply the broker's retention to a topic that was to keep its records.

@@ -4,12 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"path"
 	"slices"
 
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/storage/dataroot"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
@@ -46,12 +46,13 @@ func (b *Broker) createTopic(name string, partitions int64, overrides []meta.Ove
 	if err != nil || validateOnly {
 		return t, err
 	}
+	b.retryNow(deletionTask(name))
 	if _, left := b.root.deleted[name]; left { // the new topic would open the old one's logs
-		return nil, fmt.Errorf("the files of the deleted topic %s could not be removed yet: "+
+		return nil, fmt.Errorf("the deletion of the earlier topic %s is not finished yet: "+
 			"see the broker's warnings", name)
 	}
-	if err := b.dropDeletedOffsets(); err != nil { // it would inherit them
-		return nil, fmt.Errorf("deleting the offsets of a deleted topic: %w", errors.Unwrap(err))
+	if err := b.dropStaleOffsets(name); err != nil {
+		return nil, err
 	}
 	// The line comes first, since it means nothing without the directories.
 	if err = b.saveTopics(t.Stored()); err == nil {
@@ -61,6 +62,8 @@ func (b *Broker) createTopic(name string, partitions int64, overrides []meta.Ove
 		b.restoreTopicsFile()
 		return nil, err
 	}
+	delete(b.root.absent, name)
+	b.listPartitions()
 	return t, nil
 }
 
@@ -83,10 +86,15 @@ func (b *Broker) AddPartitions(name string, total int64, validateOnly bool) erro
 	if err != nil || validateOnly {
 		return err
 	}
-	if err = b.openPartitions(added); err == nil {
-		b.cfg.Metadata.AddPartitions(t, added)
+	if err := b.dropStaleOffsets(name); err != nil {
+		return err
 	}
-	return err
+	if err := b.openPartitions(added); err != nil {
+		return err
+	}
+	b.cfg.Metadata.AddPartitions(t, added)
+	b.listPartitions()
+	return nil
 }
 
 // AlterTopic replaces a topic's overrides with what edit makes of a copy of them. They apply from
@@ -139,32 +147,6 @@ func UnknownTopic(name string) error {
 	return request.ErrUnknownPartition.WithMsg(fmt.Sprintf("the topic %.60q does not exist", name))
 }
 
-// saveTopics stores the line of every topic, but these lines for the topics that they name.
-func (b *Broker) saveTopics(changed ...meta.StoredTopic) error {
-	topics := b.cfg.Metadata.Topics()
-	lines := make([]meta.StoredTopic, 0, len(topics)+len(changed))
-	for _, t := range topics {
-		if !slices.ContainsFunc(changed, func(c meta.StoredTopic) bool { return c.Name == t.Name }) {
-			line := t.Stored()
-			if b.isDormant(t.Name) { // so that it stays dormant
-				line.Overrides = nil
-			}
-			lines = append(lines, line)
-		}
-	}
-	// A start recognises what is left of a deleted topic by its id.
-	for _, name := range slices.Sorted(maps.Keys(b.root.deleted)) {
-		lines = append(lines, meta.StoredTopic{Name: name, ID: b.root.deleted[name]})
-	}
-	return meta.SaveTopics(b.cfg.FS, b.cfg.Dir, append(lines, changed...))
-}
-
-// restoreTopicsFile brings the file into line with the topics in memory. Until then, a line that
-// has no topic is ignored, and a change that was reported as failed may apply after a restart.
-func (b *Broker) restoreTopicsFile() {
-	b.untilDone("topics", func() error { return b.saveTopics() })
-}
-
 // openTopic opens or creates all partitions of a topic, or none, and adds it to the metadata.
 func (b *Broker) openTopic(t *meta.Topic) error {
 	err := b.openPartitions(t.Partitions())
@@ -207,7 +189,7 @@ func (b *Broker) isNew(m *meta.Partition) bool {
 		return errors.Is(err, fs.ErrNotExist)
 	}
 	files, err := b.cfg.FS.ReadDir(b.cfg.dir(m))
-	return err == nil && !holdsALog(files)
+	return err == nil && !slices.ContainsFunc(files, dataroot.IsSegment)
 }
 
 // removeNewPartition removes a closed partition that was never written to. It needs no file

@@ -199,17 +199,3 @@ func (g *group) subscribedTopics() (map[string]bool, bool) {
 	}
 	return topics, true
 }
-
-// DropDeletedTopics deletes all offsets in partitions that do not exist, so that a new topic of the
-// same name does not inherit them.
-func (c *Coordinator) DropDeletedTopics(nowMs int64) {
-	c.advance(nowMs)
-	for _, g := range c.sorted() {
-		for _, p := range g.partitions(true) {
-			if !c.cfg.Exists(p) {
-				c.deleteOffset(g, p)
-			}
-		}
-		c.account(g)
-	}
-}

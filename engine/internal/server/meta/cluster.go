@@ -126,7 +126,7 @@ func (c *Cluster) NewTopic(name string, partitions int64, overrides []Override,
 	if err != nil {
 		return nil, err
 	}
-	t := &Topic{Name: name, ID: TopicID(name, createdMs)}
+	t := &Topic{Name: name, ID: kafkafmt.NewTopicID(name, createdMs)}
 	t.state.Store(&topicState{overrides: overrides, settings: settings})
 	added, err := c.NewPartitions(t, partitions)
 	if err != nil {

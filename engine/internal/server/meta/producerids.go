@@ -11,6 +11,7 @@ import (
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/text/repairhint"
 	"kaenlog/engine/vfs"
 )
 
@@ -48,8 +49,8 @@ func (p *ProducerIDs) Load(fsys vfs.FS, root string) error {
 	}
 	end, err := strconv.ParseUint(strings.TrimSpace(string(data)), 10, 62)
 	if err != nil {
-		return fmt.Errorf("%s does not hold a number; delete the file to start ids from the clock",
-			kafkafmt.ProducerIDFile)
+		return fmt.Errorf("%s does not hold a number; to start ids from the clock, run %s",
+			kafkafmt.ProducerIDFile, repairhint.Remove(p.file))
 	}
 	p.free, p.end = int64(end), int64(end)
 	return nil

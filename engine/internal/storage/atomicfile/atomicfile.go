@@ -25,6 +25,16 @@ func Write(fsys vfs.FS, name string, data []byte) error {
 	return nil
 }
 
+// Remove removes a file, if it exists.
+//
+// Durability: it stays removed after a crash when Remove returns nil.
+func Remove(fsys vfs.FS, name string) error {
+	if err := fsys.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return oserr.FromSync(fsys.SyncDir(path.Dir(name)))
+}
+
 func write(fsys vfs.FS, name string, data []byte) error {
 	temp := name + TempSuffix
 	if err := fsys.Remove(temp); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -1,5 +1,5 @@
 // Package repairhint writes the shell commands that klog recover and klog serve suggest for a
-// damaged log.
+// damaged log or data root.
 package repairhint
 
 import (
@@ -37,7 +37,29 @@ func SalvageOrCut(target string) string {
 		whole = dir
 	}
 	return "to keep them, run " + Salvage(whole) + "; if the power failed while they were being " +
-		"written, cut them off with `klog recover " + quote(target) + " --force`"
+		"written, cut them off with " + Cut(target)
+}
+
+// Cut returns the command that cuts a log at its first damage, whatever follows it.
+func Cut(target string) string { return "`klog recover " + quote(target) + " --force`" }
+
+// AcceptLoss returns the command that gives each missing partition of a data root an empty log.
+func AcceptLoss(root string) string {
+	return "`klog recover " + quote(root+"/") + " --accept-loss`"
+}
+
+// SetAside returns the command that renames a file to NAME.cut, which a broker ignores.
+func SetAside(file string) string {
+	return "`mv " + quote(file) + " " + quote(file+".cut") + "`"
+}
+
+// Remove returns the command that removes a file.
+func Remove(file string) string { return "`rm " + quote(file) + "`" }
+
+// ReplaceLink returns the commands that put a copy of a linked directory in place of the link.
+func ReplaceLink(link string) string {
+	return fmt.Sprintf("`cp -pR %s %s && rm %s && mv %[2]s %[3]s`",
+		quote(link+"/."), quote(link+".copy"), quote(link))
 }
 
 // isPartitionName reports whether name is TOPIC-N.

@@ -13,9 +13,10 @@ import (
 func Tail(req broker.RepairRequest) (broker.RepairReport, error) {
 	r, err := inspect.Repair(&inspect.Target{FS: req.FS, Name: req.Dir, Label: req.Label},
 		inspect.RepairOptions{Force: req.Force, CutIntactBatches: req.CutIntactBatches})
+	refused := errors.Is(err, inspect.ErrNotALog) && !r.KRaft
 	misnamed := r.Behind.Batches > 0 && r.Behind.Pos == 0 // its first batch is intact
 	return broker.RepairReport{
 		Dropped: r.Dropped, Good: r.Good, NextOffset: r.NextOffset, Cut: r.Cut,
-		BadStart: errors.Is(err, inspect.ErrNotALog) && !r.KRaft && !misnamed && r.Kept == 0,
+		BadStart: refused && !misnamed && r.Kept == 0, Misnamed: refused && misnamed,
 	}, err
 }
