@@ -110,7 +110,7 @@ func TestASalvageThatKeepsTheEndLowersNoCommit(t *testing.T) {
 	f.removeSegment(1)
 	f.followSalvage(salvageCommands)
 	f.boot(f.disk)
-	f.wantWarning(`t-0: the log ends at offset 4, but the group "g" was at 50; the group may skip`)
+	f.wantNoWarning()
 	f.wantOffsets("g", map[int32]int64{0: 50, 1: 1000})
 }
 

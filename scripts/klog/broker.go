@@ -38,19 +38,9 @@ func (c brokerCommand) run(args []string) cli.Result {
 			Stderr: "klog: serve: " + cli.OneLine(err.Error()) + "\n" + brokerUsage + "\n"}
 	}
 	if err := c.serve(o); err != nil {
-		return cli.Result{Exit: cli.ExitFailed, Stderr: "klog: serve: " + wholeClauses(err) + "\n"}
+		return cli.Result{Exit: cli.ExitFailed, Stderr: "klog: serve: " + cli.OneLine(err.Error()) + "\n"}
 	}
 	return cli.Result{}
-}
-
-// wholeClauses is cli.OneLine for each clause of an error, so that it shortens none of the commands
-// that a refusal names.
-func wholeClauses(err error) string {
-	clauses := strings.Split(err.Error(), "; ")
-	for i, clause := range clauses {
-		clauses[i] = cli.OneLine(clause)
-	}
-	return strings.Join(clauses, "; ")
 }
 
 // serve runs the broker until a signal comes. A second signal ends the process at once.

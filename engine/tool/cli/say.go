@@ -40,7 +40,8 @@ func OptionMessage(spec demo.Spec, e *demo.FlagError) string {
 }
 
 // maxLine is how many characters of an error's text are told; of a longer one the middle is
-// left out, since what failed stands at its beginning and why at its end.
+// left out, since what failed stands at its beginning and why at its end. A text that suggests a
+// command in backquotes stays whole, because a part of a command could do harm.
 const (
 	maxLine  = 1200
 	lineHead = 800
@@ -68,7 +69,7 @@ func OneLine(text string) string {
 	}
 	line := b.String()
 	all := utf8.RuneCountInString(line)
-	if all <= maxLine {
+	if all <= maxLine || strings.Contains(line, "`") {
 		return line
 	}
 	head, tail, n := 0, 0, 0

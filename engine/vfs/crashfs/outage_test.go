@@ -155,6 +155,7 @@ func (s *shop) history() []func() error {
 		s.clean,
 		func() error { return s.inTransaction(func() error { _, err := s.c.Compact(); return err }) },
 		func() error { return s.create("tips") },
+		func() error { return s.b.AddPartitions("scratch", 3, false) },
 		func() error {
 			err := s.b.DeleteTopic(s.b.Metadata().Topic("scratch").ID)
 			s.deleted["scratch"] = err == nil
@@ -190,7 +191,7 @@ func (s *shop) checkSettled(fsys vfs.FS) {
 		s.must(err)
 		for _, f := range files {
 			if strings.Contains(f.Name, ".deleted") || strings.Contains(f.Name, ".until") ||
-				s.deleted[strings.TrimSuffix(f.Name, "-0")] {
+				s.deleted[strings.TrimRight(f.Name, "-012")] {
 				s.t.Fatalf("%s/%s is left", dir, f.Name)
 			}
 		}

@@ -49,11 +49,25 @@ var syncMutations = []mutation{
 		run:      "AChangeToATopic",
 	},
 	{
-		name: "the removal of a deleted topic's directories is not synced",
-		edits: []edit{{deleteFile,
-			"\t\terr = b.syncDir(b.cfg.Dir)\n", "\t\terr = nil\n"}},
+		name: "the removal of a data root's last lines is not synced",
+		edits: []edit{{"engine/internal/storage/atomicfile/atomicfile.go",
+			"\treturn oserr.FromSync(fsys.SyncDir(path.Dir(name)))\n}\n\nfunc write(",
+			"\treturn nil\n}\n\nfunc write("}},
 		packages: powerCuts,
 		run:      "AChangeToATopic",
+	},
+	{
+		name:     "a deleted topic stays in the manifest",
+		edits:    []edit{{deleteFile, "err := b.saveManifest();", "err := error(nil);"}},
+		packages: powerCuts,
+		run:      "AChangeToATopic",
+	},
+	{
+		name: "a shortened log is unmarked before the lowered commits are synced",
+		edits: []edit{{"engine/internal/server/broker/shortened.go",
+			"err := p.Sync();", "err := error(nil);"}},
+		packages: powerCuts,
+		run:      "LoweredCommit",
 	},
 	{
 		name: "no sync of the segment that a roll leaves",

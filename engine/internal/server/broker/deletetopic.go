@@ -21,7 +21,7 @@ import (
 // is named after the topic's id, and so needs no space on a full disk.
 //
 //  1. Create the marker, and sync. From here on the topic does not exist.
-//  2. Remove the topic's files and directories, and sync. Other people's files stay.
+//  2. Remove the topic's files and directories. Other people's files stay.
 //  3. Delete the groups' offsets in it, when a full disk has room again.
 //  4. Take it out of the manifest and the topics file, and then remove the marker.
 //
@@ -89,13 +89,15 @@ func deletionTask(topic string) string { return "delete " + topic }
 
 // removeTopic removes all that the data root has of a deleted topic, apart from its marker.
 func (b *Broker) removeTopic(d dataroot.Deletion) error {
-	if err := b.removePartitionDirs(d.Topic, d.Dirs...); err != nil {
-		return err
+	for _, name := range d.Dirs {
+		if err := b.removePartitionDir(name); err != nil {
+			return fmt.Errorf("removing the files of the deleted topic %s: %w", d.Topic, err)
+		}
 	}
 	if err := b.dropStaleOffsets(d.Topic); err != nil {
 		return err
 	}
-	if err := b.saveManifest(); err != nil {
+	if err := b.saveManifest(); err != nil { // its sync also makes those removals durable
 		return err
 	}
 	delete(b.root.deleted, d.Topic)
@@ -148,20 +150,6 @@ func (b *Broker) remove(t *meta.Topic) (removed []*Partition) {
 func IsDeleted(err error) bool {
 	return errors.Is(err, partition.ErrClosed) || errors.Is(err, segment.ErrClosed) ||
 		errors.Is(err, vfs.ErrClosed)
-}
-
-// removePartitionDirs durably removes those of a topic's directories that still exist.
-func (b *Broker) removePartitionDirs(topic string, dirs ...string) (err error) {
-	for i := 0; i < len(dirs) && err == nil; i++ {
-		err = b.removePartitionDir(dirs[i])
-	}
-	if err == nil {
-		err = b.syncDir(b.cfg.Dir)
-	}
-	if err != nil {
-		return fmt.Errorf("removing the files of the deleted topic %s: %w", topic, err)
-	}
-	return nil
 }
 
 // removePartitionDir removes a partition's files, and its directory if nothing else is in it. It

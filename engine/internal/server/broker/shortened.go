@@ -2,7 +2,6 @@ package broker
 
 import (
 	"fmt"
-	"math"
 	"path"
 
 	"kaenlog/engine/internal/format/kafkafmt"
@@ -71,52 +70,32 @@ func (b *Broker) markShortened(m *meta.Partition) {
 	_ = dataroot.MarkShortened(b.cfg.FS, b.cfg.dir(m)) // it matters only if this start fails
 }
 
-// lowerCommits lowers the commits beyond the end of each shortened log. It warns of those beyond
-// the end of any other, which may have been restored from an older backup.
+// lowerCommits lowers the commits beyond the end of each shortened log.
 func (b *Broker) lowerCommits() error {
 	c := b.groups.Load()
-	if c == nil {
+	if c == nil || len(b.root.shortened) == 0 {
 		return nil
 	}
-	var lowered, kept []group.Overshoot
-	_, err := c.call(func(g *group.Coordinator, _ int64) {
-		for _, o := range g.Overshoots(b.logEndOf) {
-			if b.root.shortened[meta.PartitionName(o.Partition.Topic, o.Partition.Index)] {
-				g.Lower(o)
-				lowered = append(lowered, o)
-			} else {
-				kept = append(kept, o)
-			}
+	logEnds := map[group.Partition]int64{}
+	for _, p := range b.Partitions() {
+		if b.root.shortened[p.Name()] {
+			logEnds[p.name()] = p.Log.LogEnd()
 		}
-	})
+	}
+	var lowered []group.Overshoot
+	_, err := c.call(func(g *group.Coordinator, _ int64) { lowered = g.LowerOffsets(logEnds) })
 	if err != nil {
 		return fmt.Errorf("lowering the commits beyond the end of a shortened log: %w", err)
 	}
 	for _, o := range lowered {
+		outcome := "the commit is lowered to the end, so that the group skips no new record"
 		if o.Pending {
-			b.warnOfOvershoot(o, "its open transaction will not commit that offset")
-		} else {
-			b.warnOfOvershoot(o, "the commit is lowered to the end, so that the group skips no new record")
+			outcome = "its open transaction will not commit that offset"
 		}
-	}
-	for _, o := range kept {
-		b.warnOfOvershoot(o, "the group may skip new records, unless you reset its offset")
+		b.warn("%s-%d: the log ends at offset %d, but the group %.60q was at %d; %s", o.Partition.Topic,
+			o.Partition.Index, logEnds[o.Partition], o.Group, o.Offset, outcome)
 	}
 	return nil
-}
-
-func (b *Broker) warnOfOvershoot(o group.Overshoot, outcome string) {
-	b.warn("%s-%d: the log ends at offset %d, but the group %.60q was at %d; %s", o.Partition.Topic,
-		o.Partition.Index, o.LogEnd, o.Group, o.Offset, outcome)
-}
-
-// logEndOf returns math.MaxInt64 for a partition that does not exist.
-func (b *Broker) logEndOf(p group.Partition) int64 {
-	t := b.cfg.Metadata.Topic(p.Topic)
-	if !t.Has(p.Index) {
-		return math.MaxInt64
-	}
-	return b.Partition(t.Partitions()[p.Index].ID()).Log.LogEnd()
 }
 
 // unmarkShortened removes the files, once the lowered commits are as durable as their removal.

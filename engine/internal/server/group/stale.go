@@ -1,7 +1,5 @@
 package group
 
-import "slices"
-
 // DropStaleOffsets deletes all offsets in those partitions of a topic that do not exist.
 func (c *Coordinator) DropStaleOffsets(topic string, nowMs int64) {
 	c.advance(nowMs)
@@ -15,42 +13,45 @@ func (c *Coordinator) DropStaleOffsets(topic string, nowMs int64) {
 	}
 }
 
-// Overshoot is a group's offset that lies beyond the end of its partition's log.
+// Overshoot is a group's offset that lay beyond the end of its partition's log.
 type Overshoot struct {
 	Group     string
 	Partition Partition
 	Offset    int64
-	LogEnd    int64
-	Pending   bool // it is in an open transaction, and the committed offset is not beyond the end
+	Pending   bool // it was in an open transaction, and the committed offset was not beyond the end
 }
 
-// Overshoots returns the offsets that are above what logEnd returns for their partitions.
-func (c *Coordinator) Overshoots(logEnd func(Partition) int64) (all []Overshoot) {
+// LowerOffsets commits these log ends in place of the offsets beyond them, and returns those. A
+// pending one must not count before its marker, so it is withdrawn instead.
+func (c *Coordinator) LowerOffsets(logEnds map[Partition]int64) (lowered []Overshoot) {
 	for _, g := range c.sorted() {
 		for _, p := range g.partitions(true) {
-			end := logEnd(p)
-			i := slices.IndexFunc(g.uncommitted[p], func(o pendingOffset) bool {
-				return !o.overtaken && o.Offset.Offset > end
-			})
-			if o, ok := g.offsets[p]; ok && o.Offset > end {
-				all = append(all, Overshoot{g.id, p, o.Offset, end, false})
-			} else if i >= 0 {
-				all = append(all, Overshoot{g.id, p, g.uncommitted[p][i].Offset.Offset, end, true})
+			end, isShortened := logEnds[p]
+			over, found := g.overshoot(p, end)
+			if !isShortened || !found {
+				continue
 			}
+			if o, ok := g.offsets[p]; ok {
+				o.Offset = min(o.Offset, end)
+				c.storeOffset(g, o) // which overtakes the pending ones
+			} else {
+				c.deleteOffset(g, p)
+			}
+			lowered = append(lowered, over)
 		}
+		c.account(g)
 	}
-	return all
+	return lowered
 }
 
-// Lower commits the log end in place of an overshoot. A pending one must not count before its
-// marker, so it is withdrawn instead: the committed offset is stored again, which overtakes it.
-func (c *Coordinator) Lower(over Overshoot) {
-	g := c.groups[over.Group]
-	if o, ok := g.offsets[over.Partition]; ok {
-		o.Offset = min(o.Offset, over.LogEnd)
-		c.storeOffset(g, o)
-	} else {
-		c.deleteOffset(g, over.Partition)
+func (g *group) overshoot(p Partition, logEnd int64) (_ Overshoot, found bool) {
+	if o, ok := g.offsets[p]; ok && o.Offset > logEnd {
+		return Overshoot{g.id, p, o.Offset, false}, true
 	}
-	c.account(g)
+	for _, o := range g.uncommitted[p] {
+		if !o.overtaken && o.Offset.Offset > logEnd {
+			return Overshoot{g.id, p, o.Offset.Offset, true}, true
+		}
+	}
+	return Overshoot{}, false
 }
