@@ -9,6 +9,7 @@ import (
 	"github.com/hack-pad/hackpadfs"
 
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/tool/inspect"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/crashfs"
@@ -58,6 +59,10 @@ func faulty(t *testing.T, before func() *crashfs.FS, do func(vfs.FS) error,
 func TestRecoverOfAFileLosesNoByte(t *testing.T) {
 	tail := written(t, 3)[:60]
 	f := durable(t, 3, 0, tail...)
+	// In Kafka's root, no mark of the loss is synced together with the tail's name.
+	if err := atomicfile.Write(disk(f), "data/meta.properties", nil); err != nil {
+		t.Fatal(err)
+	}
 	name := path.Join(where, "00000000000000000000.log")
 	all, err := hackpadfs.ReadFile(f, name)
 	if err != nil {
@@ -65,7 +70,7 @@ func TestRecoverOfAFileLosesNoByte(t *testing.T) {
 	}
 	good := all[:len(all)-len(tail)]
 	faulty(t,
-		func() *crashfs.FS { return durable(t, 3, 0, tail...) },
+		func() *crashfs.FS { return f.Crash(nil) },
 		func(fsys vfs.FS) error {
 			target := &inspect.Target{FS: fsys, Name: name, Label: "x"}
 			r, err := inspect.Repair(target, inspect.RepairOptions{})

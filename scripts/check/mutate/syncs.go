@@ -36,10 +36,10 @@ var syncMutations = []mutation{
 		run:      "DataRoot",
 	},
 	{
-		name:     "the removal of a topic that could not be created is not synced",
+		name:     "the removal of partitions that could not be created is not synced",
 		edits:    []edit{{topicsFile, "\tb.syncRemovals(b.cfg.Dir)\n", ""}},
 		packages: powerCuts,
-		run:      "DataRoot",
+		run:      "AChangeToATopic",
 	},
 	{
 		name: "the marker of a deletion is not synced",
