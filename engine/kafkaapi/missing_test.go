@@ -164,7 +164,8 @@ func TestAnAcceptedLossLeavesNoTraceOfTheOldLog(t *testing.T) {
 	for base := range int64(4) {
 		f.must(f.cfg.FS.Remove("data/t-0/" + segment.FileName(base, ".log")))
 	}
-	f.follow(f.refusal("t-0"))
+	f.refusal("t-0")
+	f.follow(f.klog("recover data/t-0 --salvage new", 1))
 	f.boot(f.disk)
 	f.sendNumbered("t", 0, 2) // the old producer state would take these for duplicates
 	f.crash()

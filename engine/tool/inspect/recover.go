@@ -126,7 +126,7 @@ func (t *Target) lockSegments(dry bool) (l listing, unlock func(), err error) {
 	if i := slices.IndexFunc(l.others, (*File).isSegment); i >= 0 {
 		err = labelled(segment.ErrNotAFile, l.others[i].Label)
 	} else if err == nil && len(l.segments) == 0 {
-		err = labelled(ErrNoSegment, t.Label)
+		err = t.errNoSegment()
 	}
 	if err != nil {
 		unlock()

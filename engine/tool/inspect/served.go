@@ -8,6 +8,7 @@ import (
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/storage/dataroot"
+	"kaenlog/engine/internal/text/repairhint"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
@@ -52,6 +53,20 @@ func (r *Root) survey(t *Target) (covered []string) {
 // isBeingDeleted reports whether the target is what a crash has left of a deleted partition.
 func (t *Target) isBeingDeleted() bool {
 	return isPartitionName(path.Base(t.Name)) && dataroot.IsBeingDeleted(t.FS, t.Name)
+}
+
+// errNoSegment names the ways on if the target is a partition that its data root misses.
+func (t *Target) errNoSegment() error {
+	e := ErrNoSegment
+	if !isPartitionName(path.Base(t.Name)) {
+		return labelled(e, t.Label)
+	}
+	s, err := dataroot.Take(t.FS, path.Dir(t.Name))
+	if err == nil && slices.Contains(s.Missing, path.Base(t.Name)) {
+		e = e.WithMsg(e.Msg + "; restore it, or accept the loss with " +
+			repairhint.AcceptLoss(path.Dir(t.Label)))
+	}
+	return labelled(e, t.Label)
 }
 
 // mayBeServed reports whether klog serve could start on the partition in dir. A directory with any

@@ -33,7 +33,7 @@ func Walk(t *Target, records bool, v Visitor) error {
 	if len(files) == 0 {
 		w.otherFiles()
 		if !l.hasSegments() {
-			return labelled(ErrNoSegment, t.Label)
+			return t.errNoSegment()
 		}
 	}
 	for i, f := range files {

@@ -16,7 +16,7 @@
 //	clean.go, logstart.go              retention and compaction; DeleteRecords
 //	memory.go                          the limit on logs that are in memory
 //	root.go, recover.go, cleanstop.go  a data root that outlives the process
-//	record.go                          what it records about its topics and partitions
+//	record.go, storedtopics.go         how it records its topics, and how a start opens them
 //	shortened.go, lostmarkers.go       what a start corrects after a log has lost its end
 //	retry.go, damage.go                what follows a transient error, and a damaged batch
 //	groups.go, transactions.go         the two coordinators
