@@ -7,15 +7,17 @@ import shellStyles from "../../ui/css/shell.css";
 import { h, render } from "../../ui/base/dom.js";
 import { languageOf } from "../../ui/base/i18n.js";
 import { withoutShare } from "../../ui/base/share-link.js";
+import { isEqual } from "../../ui/saved/records.js";
 import { views } from "../../ui/views.js";
 import { find } from "../dom.js";
-import { fragmentOf, readFragment } from "./link.js";
+import { fragmentOf, readFragment, stepsOf } from "./link.js";
 import { PasteView, isOwnText } from "./paste.js";
 import { ResultsView } from "./results.js";
 import { SettingsView } from "./settings.js";
 import { Audit } from "./state.js";
 
 /** @import { Page } from "../course.js" */
+/** @import { Step } from "./state.js" */
 
 /** Keeps the engine, and the search in it, when the last player leaves the page. */
 const ENGINE_USER = { update() {} };
@@ -33,10 +35,12 @@ export function enableAudit(host, { t, session, downloadHint }) {
   const settings = new SettingsView(audit, paste);
   /** @type {ReturnType<typeof readFragment>} until the reader departs from it */
   let link;
+  /** @type {Step[]} those that the link has brought */
+  let linkedSteps = [];
 
   function update() {
     if (!host.isConnected) return audit.controller.stop(); // the single file shows another page
-    if (link && (audit.text !== link.text || audit.steps.length > 0)) {
+    if (link && (audit.text !== link.text || !isEqual(audit.steps, linkedSteps))) {
       link = undefined; // whoever copies the address must not get other settings than those shown
       history.replaceState(history.state, "", withoutShare(location.href));
     }
@@ -56,7 +60,8 @@ export function enableAudit(host, { t, session, downloadHint }) {
 
   function openLink() {
     link = readFragment(location.hash);
-    if (link) paste.load(link.text, link.client);
+    linkedSteps = link ? stepsOf(t, link.changes) : [];
+    if (link) paste.load(link.text, link.client, linkedSteps);
     update();
   }
 
@@ -72,7 +77,7 @@ export function enableAudit(host, { t, session, downloadHint }) {
   const otherLanguage = find(document, "a.lang-switch");
   const otherPage = otherLanguage.getAttribute("href");
   otherLanguage.addEventListener("click", () => {
-    otherLanguage.href = otherPage + (audit.report?.link.length ? fragmentOf(audit.report) : "");
+    otherLanguage.href = otherPage + (audit.linked ? fragmentOf(audit.linked) : "");
   });
   openLink();
   if (!downloadHint()) void audit.check();

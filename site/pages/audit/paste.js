@@ -11,7 +11,7 @@ import { listingView } from "./listing.js";
 
 /** @import { Child } from "../../ui/base/dom.js" */
 /** @import { Range } from "./folding.js" */
-/** @import { Audit } from "./state.js" */
+/** @import { Audit, Step } from "./state.js" */
 
 /**
  * Reports whether a text is the reader's, of which there is no copy.
@@ -42,11 +42,12 @@ export class PasteView {
   /**
    * Shows an example or a link's values.
    * @param {string} text
+   * @param {Step[]} steps
    */
-  load(text, client = "") {
+  load(text, client = "", steps = []) {
     this.isEditing = text === "";
     this.opened = [];
-    void this.audit.load(text, client);
+    void this.audit.load(text, client, steps);
   }
 
   fold() {

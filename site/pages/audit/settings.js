@@ -32,9 +32,9 @@ export class SettingsView {
   }
 
   view() {
-    const { isChanging, audit: { t, report, page } } = this;
+    const { isChanging, audit: { t, report, linked, page } } = this;
     if (!report) return null;
-    const { parts, warnings, choices, link } = report;
+    const { parts, warnings, choices } = report;
     if (parts.length + warnings.length + Object.keys(choices).length === 0) return null;
     const otherCount = parts.flatMap((part) => this.rowsOf(part, false)).length;
     const shown = warnings.filter(({ lines }) => lines.length > 0).slice(0, MAX_WARNINGS);
@@ -56,8 +56,8 @@ export class SettingsView {
         () => this.partsView(parts, false)),
       folded.length > 0 && this.notes.render(t("audit.notes", { count: folded.length }),
         () => warningsView(this.paste, folded)),
-      link.length > 0 && this.link.render(t("audit.share"),
-        () => copyBox(t, t("audit.link"), withoutShare(location.href) + fragmentOf(report), 3)));
+      linked && this.link.render(t("audit.share"),
+        () => copyBox(t, t("audit.link"), withoutShare(location.href) + fragmentOf(linked), 3)));
   }
 
   /** @param {Report["choices"]} choices */

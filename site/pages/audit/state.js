@@ -9,6 +9,7 @@ import { callAudit, playAuditTask } from "./call.js";
 /** @import { Engine } from "../../runtime/engine.js" */
 /** @import { Call, Outcome, Translate } from "../../ui/types.js" */
 /** @import { Answer, Change, Report } from "./answer.js" */
+/** @import { Linked } from "./link.js" */
 
 /** @typedef {Change & { kind?: "remedy" | "field" }} Step */
 
@@ -17,6 +18,15 @@ const TYPING_MS = 300;
 const REDRAW_MS = 250;
 /** Asks for the current round's tasks, which the engine would otherwise play in one long call. */
 const NOTHING_PLAYED = { round: "", results: "" };
+/** The fields of a request that choose a part of the text, and change no value. */
+const CHOICES = ["topic", "profile"];
+
+/** @param {Change["request"]} changes */
+function splitChanges(changes) {
+  const entries = Object.entries(changes);
+  return { choices: Object.fromEntries(entries.filter(([name]) => CHOICES.includes(name))),
+    edits: Object.fromEntries(entries.filter(([name]) => !CHOICES.includes(name))) };
+}
 
 export class Audit {
   /**
@@ -34,6 +44,8 @@ export class Audit {
     this.steps = [];
     /** @type {Report | null} */
     this.report = null;
+    /** @type {Linked | null} what a link to the report holds, if there can be one */
+    this.linked = null;
     /** @type {Report["marks"]} the report's, until an edit moves the lines */
     this.marks = [];
     /** the report is about earlier input */
@@ -69,10 +81,10 @@ export class Audit {
   /**
    * Starts again with other settings.
    * @param {string} text
+   * @param {Step[]} steps
    */
-  load(text, client = "") {
-    this.forget();
-    Object.assign(this, { text, client, marks: [] });
+  load(text, client = "", steps = []) {
+    Object.assign(this, { text, client, steps: [...steps], marks: [] });
     this.invalidate();
     return this.check();
   }
@@ -158,13 +170,17 @@ export class Audit {
    * @param {() => boolean} isCurrent
    */
   async playRounds(engine, pool, isCurrent) {
+    /** @type {(changes: Change["request"], played: Change["request"]) => Promise<Answer>} */
+    const ask = (changes, played) => callAudit(engine, this.text, { client: this.client, ...changes,
+      lang: this.page.lang, workers: String(pool.size), ...played });
+    // A report's values include the changes, which a link must not pass off as the reader's text.
+    const { choices, edits } = splitChanges(this.changes);
+    const unchanged = Object.keys(edits).length > 0 ? await ask(choices, NOTHING_PLAYED) : null;
     let played = NOTHING_PLAYED;
     while (isCurrent()) {
-      /** @type {Answer} */
-      const answer = await callAudit(engine, this.text, { client: this.client, ...this.changes,
-        lang: this.page.lang, workers: String(pool.size), ...played });
+      const answer = await ask(this.changes, played);
       if (!isCurrent()) return;
-      const hasMore = this.accept(answer);
+      const hasMore = this.accept(answer, unchanged ?? answer);
       if (!hasMore) return;
       played = NOTHING_PLAYED;
       if ("tasks" in answer && answer.tasks.length > 0) {
@@ -178,12 +194,13 @@ export class Audit {
    * Takes an answer, and reports whether to ask again.
    * @private
    * @param {Answer} answer
+   * @param {Answer} unchanged the answer for the text as it is
    * @returns {boolean}
    */
-  accept(answer) {
+  accept(answer, unchanged) {
     if ("invalid" in answer) {
       const change = this.steps.pop();
-      if (!change) return this.accept({ error: answer.invalid });
+      if (!change) return this.accept({ error: answer.invalid }, unchanged);
       this.invalid = { change, message: answer.invalid };
       return true;
     }
@@ -191,6 +208,9 @@ export class Audit {
     const isNewStage = this.isStale || report?.progress?.faults !== this.report?.progress?.faults;
     this.isStale = false;
     this.report = report;
+    this.linked = report && "link" in unchanged && unchanged.link.length > 0
+      ? { values: unchanged.link, client: unchanged.client,
+        changes: splitChanges(this.changes).edits } : null;
     this.marks = report?.marks ?? [];
     this.error = "error" in answer ? answer.error : "";
     if (isNewStage) this.page.onChange();

@@ -3,8 +3,9 @@
 import { expect } from "@playwright/test";
 
 import { EXAMPLES } from "../../pages/audit/examples.js";
-import { PASTE, TOPIC, openAudit } from "../support/audit.js";
+import { PASTE, TOPIC, auditOf, openAudit } from "../support/audit.js";
 import { violations } from "../support/axe.js";
+import { settingsLinkOn } from "../support/compat.js";
 import { misfits } from "../support/fit.js";
 import { languages, listen, test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
@@ -50,6 +51,44 @@ test("a remedy can be copied, tried and undone @ci", async ({ page, site, contex
   await expect(paste).toHaveValue(TOPIC);
   await button("play.undo").click();
   await expect(fix).toBeVisible();
+
+  await test.step("a tried remedy stays a change in a link and in Thai", async () => {
+    await button("audit.try").click();
+    await expect(values).toContainText(text("en", "audit.source.flag"));
+    const link = await settingsLinkOn(page);
+    page.on("dialog", (dialog) => dialog.accept());
+    await page.locator("a.lang-switch").click();
+    await expect(page).toHaveURL(link.replace("/en/", "/"));
+    await page.reload();
+    const thai = auditOf(page, "th");
+    await expect(thai.listing).toContainText(TOPIC);
+    await expect(thai.verdicts).toContainText(text("th", "audit.changes"));
+    await expect(thai.values).toContainText(text("th", "audit.source.flag"));
+    await thai.button("play.undo").click();
+    await expect(thai.fix).toBeVisible();
+  });
+});
+
+test("a link keeps a field's value, an answer and a topic's choice apart from the text", async ({
+  page, site,
+}) => {
+  const { button, paste, values, undecided, verdicts, listing } = await open(page, site);
+  await paste.fill(`acks=\${ACKS}\n${CAREFUL_TOPIC}\nTopic: b  ReplicationFactor: 1  Configs:`);
+  await values.getByRole("combobox", { name: "Topic" }).selectOption("b");
+  await undecided.getByRole("button", { name: /^all/ }).click();
+  await button("audit.change").click();
+  const replicas = values.getByRole("textbox", { name: "replication.factor" });
+  await replicas.fill("2");
+  await replicas.press("Enter");
+  await expect(values.getByRole("heading", { name: "Topic" })).toHaveCount(1);
+  await expect(verdicts).not.toHaveAttribute("data-state", "stale");
+  const link = await settingsLinkOn(page);
+
+  const second = await openAudit(await page.context().newPage(), link);
+  await expect(second.verdicts).toContainText("With your changes: acks=all; replication.factor=2");
+  await expect(second.listing).toContainText(/acks=\$\{unknown\}.*replication.factor=1/);
+  await expect(second.listing).not.toContainText(/factor=[23]/);
+  await expect(listing).toContainText("ACKS");
 });
 
 test("a question offers help, and its answer checks again", async ({ page, site }) => {

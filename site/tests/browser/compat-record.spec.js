@@ -170,6 +170,11 @@ if (recording) {
       await page.locator("#paste").fill(settings);
       links.push((await settingsLinkOn(page)).slice(site.url.length));
     }
+    await page.goto(`${site.url}en/check.html`);
+    await page.locator("#paste").fill("acks=1\nreplication.factor=1");
+    await page.getByRole("button", { name: text("en", "audit.try") }).click();
+    await page.getByText(text("en", "audit.source.flag")).first().waitFor();
+    links.push((await settingsLinkOn(page)).slice(site.url.length));
     const added = newItems("settings-links.json", links, JSON.parse);
     if (added.length > 0) record("settings-links.json", toJSON(added));
   });

@@ -15,6 +15,11 @@ export const TOPIC = "replication.factor=1";
  */
 export async function openAudit(page, url, lang = "en") {
   await page.goto(url);
+  return auditOf(page, lang);
+}
+
+/** @param {import("@playwright/test").Page} page which is open */
+export function auditOf(page, lang = "en") {
   const byRole = (role, key, within = page) =>
     within.getByRole(role, { name: text(lang, key), exact: true });
   const button = (key, within) => byRole("button", key, within);
