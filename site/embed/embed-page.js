@@ -6,9 +6,11 @@ import "./demo-classic.js";
 
 import shellStyles from "../ui/css/shell.css";
 import { render } from "../ui/base/dom.js";
+import { frameElementId } from "../ui/saved/frame-work.js";
+import { announceLoad, onLoadElsewhere } from "../ui/saved/loads.js";
 import { linkedExample } from "../ui/saved/migrations.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element/element.js";
-import { hasSavedWork, showFileButtons } from "./iframe/frame-files.js";
+import { FRAME_PATH, hasSavedWork, showFileButtons } from "./iframe/frame-files.js";
 import { incidentChildrenOf } from "./iframe/frame-incident.js";
 import { childrenOf } from "./iframe/frame-lesson.js";
 import { postHeight, postResults } from "./iframe/frame-messages.js";
@@ -24,7 +26,11 @@ const OF_PLAYGROUND = ["preset", "script", "goal", "controls", "views", "setup",
 const footer = document.body.appendChild(document.createElement("footer"));
 const footerRoot = footer.attachShadow({ mode: "open" });
 
-function update() {
+/**
+ * Shows the element that the fragment describes, and returns it.
+ * @param {{ hasLoadedFile?: boolean }} [reason] a playground reads its saved work only as it opens
+ */
+function update({ hasLoadedFile = false } = {}) {
   const given = new URLSearchParams(location.hash.slice(1));
   const preset = given.get("preset") ?? "";
   if (preset) given.set("preset", linkedExample(preset));
@@ -32,7 +38,11 @@ function update() {
   const [tag, { observedAttributes }] = isPlayground
     ? ["klog-playground", KlogPlaygroundElement] : ["klog-demo", KlogDemoElement];
   document.documentElement.lang = given.get("lang") ?? navigator.language;
-  const element = document.querySelector(tag) ?? document.createElement(tag);
+  const givenId = given.get("id");
+  const id = givenId ? frameElementId(givenId) : "";
+  const shown = document.querySelector(tag);
+  const element = shown?.id === id && !hasLoadedFile ? shown : document.createElement(tag);
+  if (id) element.id = id;
   for (const name of observedAttributes.filter((each) => !FORBIDDEN.includes(each))) {
     const value = given.get(name);
     if (value === null) element.removeAttribute(name);
@@ -43,7 +53,7 @@ function update() {
   if (isExercise && !given.has("loading") && hasSavedWork()) {
     element.setAttribute("loading", "eager");
   }
-  if (isExercise && !given.has("present")) showFileButtons(footerRoot);
+  if (isExercise && !given.has("present")) showFileButtons(footerRoot, showLoadedWork);
   else render(footerRoot, null);
   if (isPlayground) render(element, [childrenOf(given), incidentChildrenOf(given)]);
   if (!element.isConnected) {
@@ -53,6 +63,21 @@ function update() {
   const theme = given.get("theme") ?? "";
   document.querySelector("meta[name=color-scheme]")
     ?.setAttribute("content", /^(light|dark)$/.test(theme) ? theme : "light dark");
+  return element;
+}
+
+/** Shows the work of the file that this frame has loaded, and has the other frames do the same. */
+async function showLoadedWork() {
+  const element = update({ hasLoadedFile: true });
+  element.setAttribute("loading", "eager");
+  // Work that was saved without an id goes to the first frame that opens, which must be this one.
+  if (element.id) {
+    await new Promise((resolve) => {
+      element.addEventListener("klog-ready", resolve);
+      element.addEventListener("klog-error", resolve);
+    });
+  }
+  announceLoad([FRAME_PATH]);
 }
 
 postResults();
@@ -61,7 +86,10 @@ document.addEventListener("keydown", (event) => {
   if (moveOf(event) && document.querySelector("[present]")) window.parent.focus();
 });
 postHeight();
-window.addEventListener("hashchange", update);
+window.addEventListener("hashchange", () => update());
+onLoadElsewhere(FRAME_PATH, () => {
+  if (document.querySelector("klog-playground")) update({ hasLoadedFile: true });
+});
 adoptStyles(document, [styles]);
 adoptStyles(footerRoot, [shellStyles]);
 update();

@@ -4,7 +4,7 @@
 import { commandsOf, controlNames, isSwitch } from "../../ui/base/control-table.js";
 import { translator } from "../../ui/base/i18n.js";
 import { Playground } from "../../ui/playground/playground.js";
-import { addressOf } from "../../ui/saved/element-work.js";
+import { addressOf } from "../../ui/saved/address.js";
 import { adoptExampleWork } from "../../ui/saved/former-examples.js";
 import { namesIn } from "../../ui/source/lesson.js";
 import { readSource } from "../../ui/source/source.js";

@@ -5,15 +5,18 @@ import { button } from "../../ui/base/controls.js";
 import { h, render } from "../../ui/base/dom.js";
 import { download } from "../../ui/base/export.js";
 import { languageOf, shorten, translator } from "../../ui/base/i18n.js";
+import { pagePath } from "../../ui/saved/address.js";
 import { MAX_FILE_MB, formatFile, readFile } from "../../ui/saved/file.js";
-import { isOfFrame, readFrameWork, writeFrameWork } from "../../ui/saved/frame-work.js";
+import { isOfFrame, mergeFrameWork, readFrameWork } from "../../ui/saved/frame-work.js";
 import { fileNameOf } from "../../ui/saved/learner.js";
-import { mergeWork } from "../../ui/saved/merge.js";
 
-export const hasSavedWork = () => Object.keys(readFrameWork(location.pathname).elements).length > 0;
+/** Where the frames of this embed.html save. */
+export const FRAME_PATH = pagePath(location.pathname);
+
+export const hasSavedWork = () => Object.keys(readFrameWork(FRAME_PATH).elements).length > 0;
 
 function save() {
-  const work = readFrameWork(location.pathname);
+  const work = readFrameWork(FRAME_PATH);
   download(fileNameOf(""), formatFile({ work, savedAt: new Date() }));
 }
 
@@ -26,23 +29,23 @@ async function merge(chosen) {
   const file = await readFile(chosen);
   if ("problem" in file) return file.problem;
   if (!Object.keys(file.work.elements).some(isOfFrame)) return "not-framed";
-  const merged = mergeWork(readFrameWork(location.pathname), file.work, "");
-  return writeFrameWork(location.pathname, merged) ? "" : "storage";
+  return mergeFrameWork(FRAME_PATH, file.work) ? "" : "storage";
 }
 
 /**
  * @param {ShadowRoot} footer
+ * @param {() => void} onLoad called when a file has been merged
  * @param {string} [alert]
  */
-export function showFileButtons(footer, alert = "") {
+export function showFileButtons(footer, onLoad, alert = "") {
   const t = translator(languageOf(footer.host));
   const onchange = async (/** @type {{ target: HTMLInputElement }} */ { target }) => {
     const [file] = target.files ?? [];
     target.value = ""; // so that the same file can be chosen again
     if (!file) return;
     const problem = await merge(file);
-    if (!problem) return location.reload();
-    showFileButtons(footer,
+    if (!problem) return onLoad();
+    showFileButtons(footer, onLoad,
       t(`progress.file.error.${problem}`, { name: shorten(file.name), mb: MAX_FILE_MB }));
   };
   render(footer, h("div", { class: "ui" },

@@ -3,9 +3,10 @@
 import { CODE, Disclosure, button, scroller } from "../../ui/base/controls.js";
 import { h, render } from "../../ui/base/dom.js";
 import { languageOf, shorten } from "../../ui/base/i18n.js";
-import { readCourseWork, writeCourseWork } from "../../ui/saved/course-work.js";
+import { changedPages, readCourseWork, writeCourseWork } from "../../ui/saved/course-work.js";
 import { MAX_FILE_MB, readFile } from "../../ui/saved/file.js";
 import { plainName } from "../../ui/saved/learner.js";
+import { announceLoad } from "../../ui/saved/loads.js";
 import { mergeWork } from "../../ui/saved/merge.js";
 import { find } from "../dom.js";
 import { summarize } from "./summary.js";
@@ -122,8 +123,11 @@ export class ProgressFilePanel {
   /** @param {ProgressFile} file */
   #merge({ work, learner }) {
     const { t, root: { pathname: root }, build } = this.#page;
-    const isStored = writeCourseWork(root, mergeWork(readCourseWork(root), work, build));
+    const ours = readCourseWork(root);
+    const merged = mergeWork(ours, work, build);
+    const isStored = writeCourseWork(root, merged);
     if (!isStored) return this.#fail(t("progress.file.error.storage"));
+    announceLoad(changedPages(ours, merged).map((page) => root + page));
     this.#hooks.onMerge(learner);
     this.#show(() => [
       h("p", { tabindex: -1 }, t("progress.file.merged")),

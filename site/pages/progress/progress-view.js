@@ -2,6 +2,7 @@
 // and the menu that saves, loads and clears it.
 
 import { h } from "../../ui/base/dom.js";
+import { onLoadElsewhere } from "../../ui/saved/loads.js";
 import { all, mount } from "../dom.js";
 import { markIncidents } from "./on-call.js";
 import { mountProgressMenu } from "./menu-button.js";
@@ -68,5 +69,6 @@ export function showProgress(footer, page) {
     }
   });
   window.addEventListener("storage", (event) => progress.hear(event));
+  onLoadElsewhere(page.root.pathname + name, () => location.reload());
   window.addEventListener("pageshow", update); // Back may restore the page as it was left
 }

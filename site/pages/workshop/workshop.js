@@ -5,7 +5,7 @@ import { adoptStyles } from "../../embed/element/host-page.js";
 import shellStyles from "../../ui/css/shell.css";
 import { render } from "../../ui/base/dom.js";
 import { languageOf } from "../../ui/base/i18n.js";
-import { addressOf } from "../../ui/saved/element-work.js";
+import { addressOf } from "../../ui/saved/address.js";
 import { useFontOf } from "../../ui/stage/text.js";
 import { views } from "../../ui/views.js";
 import { Judge } from "../../ui/workshop/judge.js";

@@ -103,7 +103,7 @@ if (recording) {
   });
 
   test("@record an exercise solved in embed.html, and its file", async ({ page, site }) => {
-    const path = "embed.html#lang=en&controls=send&goal=expect+log-end%3D1";
+    const path = "embed.html#lang=en&controls=send&goal=expect+log-end%3D1&id=first";
     await page.goto(site.url + path);
     const { element, press } = playgroundOf(page.locator("klog-playground"));
     await press("send");

@@ -155,9 +155,9 @@ test("the work on a lesson stays when that lesson turns snapshots off", () => {
       const storage = fakeStorage();
       const former = workIn(storage, { script: before }, address);
       former.script.save(`${before}roll\n`);
-      former.keepGuess("first", 2);
+      former.keepGuess("a1", 2);
       const work = workIn(storage, { script: now }, address);
-      assert.deepEqual([work.script.text, work.guess("first")], [`${before}roll\n`, 2]);
+      assert.deepEqual([work.script.text, work.guess("a1")], [`${before}roll\n`, 2]);
     }
   }
 });

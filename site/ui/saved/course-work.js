@@ -79,3 +79,13 @@ export function writeCourseWork(root, { progress, elements, preferences }, store
   entries.set(progressKey(root), JSON.stringify(progress));
   return store.writeAll(entries);
 }
+
+/**
+ * Returns the pages in whose elements a merge has changed something.
+ * @type {(before: CourseWork, after: CourseWork) => string[]}
+ */
+export function changedPages(before, after) {
+  const keys = Object.keys(after.elements)
+    .filter((key) => after.elements[key] !== before.elements[key]);
+  return [...new Set(keys.flatMap((key) => parseElementKey(key)?.page ?? []))];
+}

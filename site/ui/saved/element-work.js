@@ -4,11 +4,12 @@ import { checksum } from "../base/checksum.js";
 import {
   attemptKey, elementKey, guessKey, heldKey, helpKey, lastModeKey, modeKey, placeKey,
 } from "./keys.js";
-import { formerScript, moveWork } from "./migrations.js";
+import { adoptUnnamed, formerScript, gatherElement, gatherPlace, moveWork } from "./migrations.js";
 import { addHelp, fixFields, parseAttempt, parseHelp } from "./records.js";
 import { SavedScript } from "./script.js";
 import { browserStore } from "./storage.js";
 
+/** @import { Address } from "./address.js" */
 /** @import { Identity } from "./migrations.js" */
 /** @import { AttemptRecord, HelpRecord } from "./records.js" */
 /** @import { Store } from "./storage.js" */
@@ -21,35 +22,16 @@ import { browserStore } from "./storage.js";
  * @property {string[]} views
  * @property {string[]} [published] the scripts that the page offers, such as a solution
  */
-/**
- * @typedef {object} Address
- * @property {string} path of the page
- * @property {string} id of the element, or ""
- * @property {string} route of a router that keeps its pages in the fragment, or ""
- * @property {string} [place] of an element without an id, whose key changes with its lesson
- * @property {boolean} isCourse
- */
 
-/**
- * @param {Element} host
- * @param {{ scope: string } | null} course
- * @returns {Address}
- */
-export function addressOf(host, course) {
-  const { id } = host;
-  if (course) return { id, path: course.scope, route: "", isCourse: true };
-  const route = /^#!?\/[^?#]*/.exec(location.hash)?.[0] ?? "";
-  const address = { id, path: location.pathname, route, isCourse: false };
-  const index = [...document.querySelectorAll(`${host.localName}:not([id])`)].indexOf(host);
-  // One page in a frame may show any lesson, so a place there says nothing.
-  if (index < 0 || window.parent !== window) return address;
-  return { ...address, place: checksum(`${index} ${location.search} ${route}`) };
-}
+/** @type {(address: Address, lesson: Lesson) => string} */
+const nameOf = ({ id }, { script, goal, controls, views }) =>
+  id || checksum(JSON.stringify({ script, goal, expected: null, controls, views }));
 
 /** @type {(address: Address, lesson: Lesson) => Identity} */
-function identityOf({ path, id, isCourse }, { script, goal, controls, views }) {
-  const name = id || checksum(JSON.stringify({ script, goal, expected: null, controls, views }));
-  return { key: elementKey(path, name), version: checksum(isCourse ? script : script + goal) };
+function identityOf(address, lesson) {
+  const { script, goal } = lesson;
+  return { key: elementKey(address.path, nameOf(address, lesson)),
+    version: checksum(address.isCourse ? script : script + goal) };
 }
 
 /**
@@ -64,16 +46,35 @@ const currentIdentity = (address, lesson) =>
   identityOf(address, { ...lesson, goal: withoutComments(lesson.goal) });
 
 /**
- * Gives a lesson the work that was saved while it had another script.
+ * Brings together what was saved on a lesson under another spelling of the path, or without an id.
+ * @type {(store: Store, address: Address, lesson: Lesson) => void}
+ */
+function gatherWork(store, address, lesson) {
+  if (address.isCourse) return;
+  const { path, id, adoptsUnnamed } = address;
+  gatherElement(store, path, nameOf(address, lesson));
+  if (!adoptsUnnamed) return;
+  const unnamed = nameOf({ ...address, id: "" }, lesson);
+  gatherElement(store, path, unnamed);
+  adoptUnnamed(store, elementKey(path, unnamed), elementKey(path, id));
+}
+
+/**
+ * Gives a lesson the work that was saved on it under other keys, or while it had another script.
  * @param {Address} address
  * @param {Lesson} lesson
- * @param {string} script the former one
+ * @param {string} formerText its script at that time
  */
-export function adoptWork(address, lesson, script, store = browserStore) {
+export function adoptWork(address, lesson, formerText, store = browserStore) {
   const identity = currentIdentity(address, lesson);
   // Up to format version 5, an identity included the goal's comments.
-  for (const goal of [withoutComments(lesson.goal), lesson.goal]) {
-    moveWork(store, identityOf(address, { ...lesson, script, goal }), identity);
+  const goals = new Set([withoutComments(lesson.goal), lesson.goal]);
+  for (const script of new Set([lesson.script, formerText])) {
+    for (const goal of goals) {
+      const former = { ...lesson, script, goal };
+      gatherWork(store, address, former);
+      moveWork(store, identityOf(address, former), identity);
+    }
   }
 }
 
@@ -90,6 +91,7 @@ export class ElementWork {
     adoptWork(address, lesson, formerScript(lesson.script), store);
     const identity = currentIdentity(address, lesson);
     const { path, route, place } = address;
+    if (place) gatherPlace(store, path, place);
     this.#store = store;
     this.#key = identity.key;
     this.#version = identity.version;

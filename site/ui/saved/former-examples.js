@@ -5,7 +5,8 @@ import { adoptWork } from "./element-work.js";
 import formerScripts from "./former-examples.json" with { type: "json" };
 import { browserStore } from "./storage.js";
 
-/** @import { Address, Lesson } from "./element-work.js" */
+/** @import { Address } from "./address.js" */
+/** @import { Lesson } from "./element-work.js" */
 
 /**
  * The scripts that examples had up to format version 7, by name.

@@ -1,11 +1,16 @@
 // A reader's work in the lessons of embed.html, in the form that a progress file has.
 
+import { checksum } from "../base/checksum.js";
+import { otherSpellings } from "./address.js";
 import { parseElementKey } from "./course-work.js";
-import { elementsPrefix } from "./keys.js";
+import { adoptedKey, elementKey, elementsPrefix } from "./keys.js";
+import { mergeElements } from "./merge.js";
+import { gatherElement } from "./migrations.js";
 import { parseProgress } from "./records.js";
 import { browserStore } from "./storage.js";
 
 /** @import { CourseWork } from "./course-work.js" */
+/** @import { Store } from "./storage.js" */
 
 /** Takes the place of the page's path in a file, so that any copy of embed.html can load it. */
 const PAGE = "embed";
@@ -14,10 +19,32 @@ const PAGE = "embed";
 export const isOfFrame = (key) => parseElementKey(key)?.page === PAGE;
 
 /**
- * @param {string} path of embed.html
+ * Returns the element's id for the `id` in a frame's URL, which can be any text. A key in a file
+ * cannot, and the prefix keeps it apart from the checksum of a frame without one.
+ * @param {string} id
+ */
+export const frameElementId = (id) => `id-${/^[\w-]+$/.test(id) ? id : checksum(id)}`;
+
+/**
+ * A file must also have the lessons that the reader has not opened since format version 8.
+ * @type {(store: Store, path: string) => void}
+ */
+function gatherFrames(store, path) {
+  for (const spelling of otherSpellings(path)) {
+    const prefix = elementKey(spelling, "");
+    const names = store.keys(prefix).map((key) => key.slice(prefix.length).replace(/ .*/, ""));
+    for (const name of new Set(names)) {
+      if (isOfFrame(`${PAGE} ${name}`)) gatherElement(store, path, name);
+    }
+  }
+}
+
+/**
+ * @param {string} path the `pagePath` of embed.html
  * @returns {CourseWork}
  */
 export function readFrameWork(path, store = browserStore) {
+  gatherFrames(store, path);
   const prefix = elementsPrefix(path);
   const elements = store.keys(`${prefix} `)
     .map((key) => [PAGE + key.slice(prefix.length), store.read(key) ?? ""])
@@ -26,12 +53,21 @@ export function readFrameWork(path, store = browserStore) {
 }
 
 /**
- * Stores all of the work on framed lessons or else none of it, and reports which it was.
+ * Merges a file's work on framed lessons. It stores all or none, and reports which it was.
  * @param {string} path
  * @param {CourseWork} work
  */
-export function writeFrameWork(path, { elements }, store = browserStore) {
-  const entries = Object.entries(elements).filter(([key]) => isOfFrame(key));
-  return store.writeAll(new Map(
-    entries.map(([key, text]) => [elementsPrefix(path) + key.slice(PAGE.length), text])));
+export function mergeFrameWork(path, work, store = browserStore) {
+  const storedKey = (/** @type {string} */ key) => elementsPrefix(path) + key.slice(PAGE.length);
+  const ours = readFrameWork(path, store).elements;
+  /** @type {Map<string, string | null>} */
+  const entries = new Map();
+  for (const [key, text] of Object.entries(mergeElements(ours, work.elements))) {
+    const { page, element = "" } = parseElementKey(key) ?? {};
+    if (page !== PAGE || ours[key] === text) continue;
+    entries.set(storedKey(key), text);
+    // If the file's work was saved without an id, a frame with one may take it.
+    entries.set(adoptedKey(storedKey(element)), null);
+  }
+  return store.writeAll(entries);
 }

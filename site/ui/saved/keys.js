@@ -21,6 +21,9 @@ export const elementKey = (path, name) => `${elementsPrefix(path)} ${name}`;
 /** @type {(path: string, place: string) => string} the key of the last script saved at a place */
 export const placeKey = (path, place) => `${elementsPrefix(path)} #${place}`;
 
+/** @type {(element: string) => string} set once its work has gone to an element with an id */
+export const adoptedKey = (element) => `${element} adopted`;
+
 /** @type {(element: string, mode: string) => string} the playground page's script for a mode */
 export const modeKey = (element, mode) => `${element} ${mode}`;
 
@@ -50,3 +53,6 @@ export const guessKey = (element, id) => `${element} guess ${id}`;
 
 /** @type {(name: string, root?: string) => string} without a root, the whole origin shares it */
 export const preferenceKey = (name, root) => root ? `kaen-log ${name} ${root}` : `kaen-log ${name}`;
+
+/** Written and removed at once, as a message to the other tabs and frames. */
+export const LOADED_KEY = "kaen-log loaded";

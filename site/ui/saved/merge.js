@@ -70,7 +70,7 @@ function mergeAttempt(ourText, theirText) {
 const versionOf = (entries, script) => entries[stampKey(script)]?.split(" ")[0] ?? "";
 
 /** @type {(ours: Entries, theirs: Entries) => Entries} */
-function mergeElements(ours, theirs) {
+export function mergeElements(ours, theirs) {
   const merged = { ...ours };
 
   /** @type {(key: string, texts: string[]) => void} */

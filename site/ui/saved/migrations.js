@@ -1,6 +1,9 @@
 // The work that earlier releases saved under another identity of the same lesson, and their links.
 
-import { stampKey } from "./keys.js";
+import { otherSpellings } from "./address.js";
+import { parseElementKey } from "./course-work.js";
+import { adoptedKey, elementKey, placeKey, stampKey } from "./keys.js";
+import { mergeElements } from "./merge.js";
 
 /** @import { Store } from "./storage.js" */
 
@@ -32,20 +35,101 @@ export function formerScript(script) {
  */
 export const linkedExample = (name) => name.replace(/^shop-/, "");
 
+/** Stands for an element's key while its work is merged, because an author's id can be any text. */
+const STAND_IN = "page element";
+
 /**
- * Moves an element's work, except where the new identity has its own.
+ * Returns an element's work, as a progress file would have it under STAND_IN.
+ * @type {(store: Store, element: string) => Record<string, string>}
+ */
+function readWork(store, element) {
+  /** @type {Record<string, string>} */
+  const work = {};
+  for (const key of [element, ...store.keys(`${element} `)]) {
+    const name = STAND_IN + key.slice(element.length);
+    const text = store.read(key);
+    if (text !== null && parseElementKey(name)) work[name] = text;
+  }
+  return work;
+}
+
+/**
+ * Moves an element's work to another key, and reports whether there was any. Where both have a
+ * script, the one that moves joins the other scripts.
+ * @type {(store: Store, from: string, to: string) => boolean}
+ */
+function moveToKey(store, from, to) {
+  const moving = from === to ? {} : readWork(store, from);
+  if (Object.keys(moving).length === 0) return false;
+  const merged = mergeElements(readWork(store, to), moving);
+  /** @type {Map<string, string | null>} the removals first, so that a full storage has room */
+  const entries = new Map();
+  for (const key of Object.keys(moving)) entries.set(from + key.slice(STAND_IN.length), null);
+  for (const [key, text] of Object.entries(merged)) {
+    entries.set(to + key.slice(STAND_IN.length), text);
+  }
+  store.keepAll(entries);
+  return true;
+}
+
+/**
+ * Gives the work on one version of a lesson to another, except where that has its own.
+ * @type {(store: Store, element: string, from: string, to: string) => void}
+ */
+function moveToVersion(store, element, from, to) {
+  if (from === to) return;
+  /** @type {Map<string, string | null>} */
+  const entries = new Map();
+  for (const key of store.keys(`${element} `)) {
+    const target = element + key.slice(element.length).replace(from, to);
+    const text = store.read(key) ?? "";
+    if (key === stampKey(element)) entries.set(key, text.replace(from, to));
+    else if (store.read(target) === null) entries.set(key, null).set(target, text);
+  }
+  store.keepAll(entries);
+}
+
+/**
+ * Moves the work on a lesson to another identity of that lesson.
  * @type {(store: Store, from: Identity, to: Identity) => void}
  */
 export function moveWork(store, from, to) {
-  if (from.key === to.key && from.version === to.version) return;
-  /** @type {Map<string, string | null>} */
-  const entries = new Map();
-  for (const key of [from.key, ...store.keys(`${from.key} `)]) {
-    const target = to.key + key.slice(from.key.length).replace(from.version, to.version);
-    const text = store.read(key);
-    if (text === null || target !== key && store.read(target) !== null) continue;
-    const moved = key === stampKey(from.key) ? text.replace(from.version, to.version) : text;
-    entries.set(key, null).set(target, moved);
+  moveToKey(store, from.key, to.key);
+  moveToVersion(store, to.key, from.version, to.version);
+}
+
+/**
+ * Moves the work that was saved without an id to an element that has one. That happens only once,
+ * because a frame without an id may still be using the same lesson.
+ * @type {(store: Store, unnamed: string, named: string) => void}
+ */
+export function adoptUnnamed(store, unnamed, named) {
+  if (store.read(adoptedKey(unnamed)) !== null) return;
+  const hasMoved = moveToKey(store, unnamed, named);
+  if (hasMoved) store.write(adoptedKey(unnamed), "true");
+}
+
+/**
+ * Brings an element's work together from the other spellings of its page's path.
+ * @type {(store: Store, path: string, name: string) => void}
+ */
+export function gatherElement(store, path, name) {
+  for (const spelling of otherSpellings(path)) {
+    moveToKey(store, elementKey(spelling, name), elementKey(path, name));
   }
-  store.keepAll(entries);
+}
+
+/**
+ * Does the same for the last script that was saved at a place, whose lesson may have changed.
+ * @type {(store: Store, path: string, place: string) => void}
+ */
+export function gatherPlace(store, path, place) {
+  for (const spelling of otherSpellings(path)) {
+    const element = store.read(placeKey(spelling, place));
+    if (element === null) continue;
+    const name = element.slice(elementKey(spelling, "").length);
+    gatherElement(store, path, name);
+    const latest = store.read(placeKey(path, place)) ?? elementKey(path, name);
+    store.keepAll(new Map([[placeKey(spelling, place), null], [placeKey(path, place), latest]]));
+  }
 }

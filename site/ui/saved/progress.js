@@ -1,7 +1,8 @@
 // What a reader has done in one copy of the course: answers, predictions, solved lessons, and the
 // sections that a run reproduced. Two copies on one origin share none of it.
 
-import { elementsPrefix, preferenceKey, progressKey } from "./keys.js";
+import { pagePath } from "./address.js";
+import { elementKey, elementsPrefix, preferenceKey, progressKey } from "./keys.js";
 import { parseProgress } from "./records.js";
 import { browserStore } from "./storage.js";
 
@@ -106,14 +107,14 @@ export class Progress {
   }
 
   /**
-   * Also removes the learner's name, and the work in the elements of its pages, but not that of a
-   * copy in a subfolder.
+   * Also removes the learner's name, and the work in the elements of its pages and of its
+   * embed.html, but not that of a copy in a subfolder.
    */
   clear() {
     const prefix = elementsPrefix(this.#root);
-    for (const key of this.#store.keys(prefix)) {
-      if (!key.includes("/", prefix.length)) this.#store.write(key, null);
-    }
+    const ofPages = this.#store.keys(prefix).filter((key) => !key.includes("/", prefix.length));
+    const ofFrames = this.#store.keys(elementKey(pagePath(`${this.#root}embed.html`), ""));
+    for (const key of [...ofPages, ...ofFrames]) this.#store.write(key, null);
     this.#store.write(preferenceKey("learner", this.#root), null);
     this.#store.write(this.#key, null);
     this.hear({ key: this.#key, newValue: null });

@@ -13,7 +13,7 @@ import { ProgramPanel } from "./program-panel.js";
 import { WorkshopSession } from "./session.js";
 import { VerdictPanel } from "./verdict-panel.js";
 
-/** @import { Address } from "../saved/element-work.js" */
+/** @import { Address } from "../saved/address.js" */
 /** @import { Lang } from "../types.js" */
 /** @import { Judge } from "./judge.js" */
 /** @import { Level, Report } from "./types.js" */
