@@ -90,6 +90,18 @@ test("the page runs on a first visit, and then keeps a script for each mode @ci"
     await expect(play.script).toHaveValue(mine);
   });
 
+  await test.step("an emptied cluster stays in its mode, and can be got back", async () => {
+    const mine = await play.script.inputValue();
+    await play.script.fill("");
+    await expect.poll(() => play.element.evaluate(({ result }) => result?.script)).toBe("");
+    await expect(play.button("play.send")).toBeHidden();
+    await expect(play.element.getByText(/^Your other scripts/)).toBeVisible();
+    await play.button("play.undo").click();
+    await expect(play.script).toHaveValue(mine);
+    await play.button("cluster.window.steps").click();
+    await expect(play.script).toHaveValue("sned rice\n");
+  });
+
   await test.step("a script heading for a limit gets a warning, and can be stopped", async () => {
     await play.script.fill(STUCK_FOR_A_WEEK);
     await expect(play.status).toHaveText(/^Line 4: at this rate, .* limit on work/);
@@ -195,5 +207,22 @@ test("the tabs are on a laptop's first screen, and each brings up its pane", asy
     await expect(element.getByRole("tablist")).toBeInViewport(WHOLE);
     await element.getByRole("tab").last().click();
     await expect(element.getByRole("tabpanel")).toBeInViewport({ ratio: 0.99 });
+  }
+});
+
+test("a link opens in its mode before the engine has loaded", async ({ page, site }) => {
+  await saveData(page);
+  for (const [script, other] of [["config mode=kafka\n", "steps"], ["send tea\n", "kafka"]]) {
+    const play = await openPlayground(page, urlOf(site));
+    await play.script.fill(script);
+    await expect.poll(() => play.element.evaluate(({ result }) => result?.script)).toBe(script);
+    await play.open("play.share");
+    const link = await page.getByLabel(play.t("play.link"), { exact: true }).inputValue();
+    await page.evaluate(() => localStorage.clear());
+    await page.goto("about:blank");
+    await page.goto(link);
+    await expect(play.script).toHaveValue(script);
+    await expect(play.button("play.start")).toBeVisible();
+    await expect(play.button(`cluster.window.${other}`)).toBeVisible();
   }
 });

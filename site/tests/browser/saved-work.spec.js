@@ -57,6 +57,62 @@ test("a second tab loses none of the reader's work @ci", async ({ page, site, co
       await expect(play.script).not.toHaveValue(mine);
       await bringBack(2);
     });
+
+  await test.step("a link leads back to the reader's own script", async () => {
+    const url = `${site.url}en/playground.html`;
+    const [mine, theirs] = ["send mine\n", "send theirs\n"];
+    const { element, script, button } = await openPlayground(page, url);
+    const note = element.getByText(text("en", "play.linked"));
+    const openLink = async () => {
+      await page.goto(shareLink(url, theirs));
+      await expect(script).toHaveValue(theirs);
+      await expect(note).toBeVisible();
+    };
+    await script.fill(mine);
+    const waysBack = [
+      () => page.goBack(),
+      () => page.reload().then(() => page.goBack()),
+      () => script.fill(theirs + theirs).then(() => page.goBack()),
+      () => page.reload().then(() => button("play.close-link").click()),
+    ];
+    for (const goBack of waysBack) {
+      await openLink();
+      await goBack();
+      await expect(script).toHaveValue(mine);
+      await expect(note).toBeHidden();
+      await expect(page).toHaveURL(url);
+    }
+  });
+
+  await test.step("an author's page has the same work however its URL is spelled", async () => {
+    const body = Buffer.from(`<!doctype html><html lang="en"><title>Lesson</title>
+      <script defer src="/embed/klog-demo.js"></script>
+      <klog-playground id="first" loading="eager" goal="expect log-end=1"></klog-playground>`);
+    const headers = { "content-type": "text/html" };
+    site.spoil(/^\/docs\/lesson/, () => ({ status: 200, body, headers }));
+    const { element, press } = playgroundOf(page.locator("klog-playground"));
+    await page.goto(`${site.url}docs/lesson`);
+    await press("send");
+    for (const path of ["lesson/", "lesson/index.html", "lesson.html"]) {
+      await page.goto(`${site.url}docs/${path}`);
+      await expect(element).toHaveJSProperty("state", "solved");
+    }
+  });
+});
+
+test("a link to an author's exercise leads back to the reader's own script", async ({
+  page, site,
+}) => {
+  const { element, script, button } = await openLesson({ page, site },
+    '<klog-playground controls="send share" goal="expect log-end=2"></klog-playground>');
+  await script.fill("send mine\n");
+  await page.goto(shareLink(page.url(), "send theirs\n"));
+  await page.reload();
+  await expect(script).toHaveValue("send theirs\n");
+  await expect(element.getByText(text("en", "play.resumed"))).toBeHidden();
+  await button("play.close-link").click();
+  await page.reload();
+  await expect(script).toHaveValue("send mine\n");
 });
 
 test("the script of another tab is offered, and switching keeps both",

@@ -18,14 +18,16 @@ const SEND = { edit: "button", name: "send", record: "more" };
 globalThis.__KLOG_CONTENT__ = { examples: { example: EXAMPLE }, kafkaMode: [] };
 
 /** `act` does one thing, and waits for its runs. */
-async function openPage(storage) {
+async function openPage(storage, linked) {
   const work = workIn(storage, { published: [START, EXAMPLE] });
   const { session, controller } = openSession({ script: START }, {
     script: work.script.text ?? START,
     store: work.script,
     hooks: { stepsBegun: () => 9, onDisplay() {}, onRefusal: assert.fail },
   });
-  const modes = new Modes(session, work, START);
+  if (linked) session.openLinked(linked.script);
+  const modes = new Modes(session, work, START, () => linked.mode);
+  const openingMode = modes.current;
   async function act(action) {
     void action();
     modes.follow();
@@ -37,7 +39,7 @@ async function openPage(storage) {
     return session.replay();
   });
   await act(() => session.replay());
-  return { session, modes, act, type, toggle: () => act(() => modes.toggle()) };
+  return { session, modes, openingMode, act, type, toggle: () => act(() => modes.toggle()) };
 }
 
 const othersIn = (storage) => workIn(storage).script.others;
@@ -144,8 +146,97 @@ test("a mistyped script that was stored without its mode gets the engine's", asy
 test("a script that changes its mode sets that mode's script aside", async () => {
   const storage = fakeStorage({ [KEY]: CLUSTER, [`${KEY} steps`]: MINE });
   const { modes, type } = await openPage(storage);
-  await type("");
+  await type(THEIRS);
   assert.deepEqual([modes.current, othersIn(storage)], ["steps", [MINE]]);
+});
+
+for (const emptied of ["", "\n", "# config mode=kafka\n"]) {
+  for (const steps of [MINE, ""]) {
+    test(`a cluster emptied to ${JSON.stringify(emptied)} leaves ${JSON.stringify(steps)} alone`,
+      async () => {
+        const storage = fakeStorage({ [KEY]: CLUSTER, [`${KEY} steps`]: steps });
+        const first = await openPage(storage);
+        await first.type(emptied);
+        assert.deepEqual([first.modes.current, othersIn(storage)], ["kafka", [CLUSTER]]);
+
+        const { session, modes, toggle } = await openPage(storage);
+        assert.deepEqual([modes.current, session.script], ["kafka", emptied]);
+        await toggle();
+        assert.deepEqual([modes.current, session.script], ["steps", steps]);
+      });
+  }
+}
+
+test("a cluster's script that is typed anew leaves the other mode its own", async () => {
+  const storage = fakeStorage({ [KEY]: CLUSTER, [`${KEY} steps`]: MINE });
+  const { session, type, toggle } = await openPage(storage);
+  for (const script of ["", "config repl", "config replicas=2", "config replicas=3",
+    "config replicas=3 mode=kafka"]) await type(script);
+  assert.deepEqual(othersIn(storage), [CLUSTER]);
+  await toggle();
+  assert.equal(session.script, MINE);
+});
+
+test("Undo of a deleted config line leaves the other mode its own", async () => {
+  const storage = fakeStorage({ [KEY]: START + THEIRS, [`${KEY} steps`]: MINE });
+  const { session, act, type, toggle } = await openPage(storage);
+  await type(THEIRS);
+  await act(() => session.undo());
+  assert.deepEqual(othersIn(storage), []);
+  await toggle();
+  assert.equal(session.script, MINE);
+});
+
+test("Undo of a switch returns to an empty step mode", async () => {
+  const { session, modes, act, toggle } = await openPage(fakeStorage({ [KEY]: CLUSTER }));
+  await toggle();
+  await toggle();
+  await act(() => session.undo());
+  assert.deepEqual([modes.current, session.script], ["steps", ""]);
+  await toggle();
+  assert.equal(session.script, CLUSTER);
+});
+
+test("a link opens in the mode that it names, until the engine has run it", async () => {
+  for (const [script, named, ran] of [[CLUSTER, "kafka", "kafka"], [THEIRS, "steps", "steps"],
+    [THEIRS, "kafka", "steps"], ["sned tea\n", "kafka", "steps"]]) {
+    const storage = fakeStorage({ [KEY]: MINE, [`${KEY} mode`]: "steps" });
+    const stored = { ...storage };
+    const { modes, openingMode } = await openPage(storage, { script, mode: named });
+    assert.deepEqual([openingMode, modes.current, { ...storage }], [named, ran, stored], script);
+  }
+});
+
+for (const [mode, whole] of [["step", MINE + THEIRS + MINE], ["Kafka", `${CLUSTER}wait 2s\n`]]) {
+  test(`after a reload, Undos in ${mode} mode set the whole script aside, once`, async () => {
+    const storage = fakeStorage({ [KEY]: whole });
+    for (const lines of [2, 1]) {
+      const { session, act } = await openPage(storage);
+      await act(() => session.undo());
+      assert.equal(session.script.trim().split("\n").length, lines);
+      assert.deepEqual(othersIn(storage), [whole]);
+    }
+  });
+}
+
+test("Undo sets aside what was typed, unless the typing only removed lines", async () => {
+  const storage = fakeStorage({ [KEY]: MINE });
+  const { session, act, type } = await openPage(storage);
+  for (const script of [MINE + THEIRS, MINE + THEIRS + THEIRS, THEIRS]) await type(script);
+  await act(() => session.undo());
+  assert.deepEqual(othersIn(storage), []);
+  await act(() => session.undo());
+  await act(() => session.undo());
+  assert.deepEqual([session.script, othersIn(storage)], [MINE, [MINE + THEIRS + THEIRS]]);
+});
+
+test("Undo sets aside what was typed into a guide's script", async () => {
+  const storage = fakeStorage({ [KEY]: MINE });
+  const { session, act, type } = await openPage(storage);
+  await act(() => session.showGuided(EXAMPLE, { from: 0 }));
+  await type(EXAMPLE + THEIRS);
+  await act(() => session.undo());
+  assert.deepEqual([workIn(storage).script.text, othersIn(storage)], [MINE, [EXAMPLE + THEIRS]]);
 });
 
 test("a switch just after a paste of the other mode's script traps nobody", async () => {

@@ -1,5 +1,7 @@
 // The link that a page was opened with: a shared script, or the name of an example.
 
+import { button } from "../base/controls.js";
+import { h } from "../base/dom.js";
 import { linkedExample } from "../saved/migrations.js";
 import { withSetup } from "../session/draft.js";
 import { readShareLink, withoutShare } from "../base/share-link.js";
@@ -7,13 +9,20 @@ import { exceedsScriptLimits } from "./limits.js";
 
 /** @import { Uses } from "./types.js" */
 
+/**
+ * @typedef {Uses<"t" | "context" | "source" | "session"> & { ownScript(): string, reset(): void }}
+ *   Parts ownScript: the one that a visit without the link opens
+ */
+
 export class Link {
   #parts;
   #opensExamples;
   #problem = "";
+  /** @type {{ script: string, own: string } | null} the link's script, and the one that it hides */
+  #opened = null;
 
   /**
-   * @param {Uses<"t" | "context" | "source" | "session">} parts
+   * @param {Parts} parts
    * @param {boolean} opensExamples
    */
   constructor(parts, opensExamples) {
@@ -30,11 +39,18 @@ export class Link {
     return this.#script !== undefined;
   }
 
-  /** Shows the link's script. It is only saved once the reader changes it. */
+  /**
+   * Follows the address: shows its link's script, or the reader's own again once the link has gone.
+   * A link's script is only saved once the reader changes it.
+   */
   open() {
-    const { t, context, source, session } = this.#parts;
+    const { t, context, source, session, ownScript } = this.#parts;
     const linked = this.#script;
-    if (linked === undefined) return;
+    if (linked === undefined) {
+      this.#problem = "";
+      if (this.#hidesOwn) this.#showOwn(ownScript());
+      return context.update();
+    }
     if (!context.course) requestAnimationFrame(() => context.host.scrollIntoView());
     context.update();
     if (linked === null || exceedsScriptLimits(linked)) {
@@ -44,10 +60,8 @@ export class Link {
     this.#problem = "";
     const script = withSetup(source.setup, linked);
     const isChanged = script !== session.script;
-    if (isChanged) {
-      if (session.answer && this.#example) this.#returnOnBack();
-      session.openLinked(script);
-    }
+    this.#opened = { script, own: ownScript() };
+    if (isChanged) session.openLinked(script);
     const mayLoad = session.answer || context.host.loading !== "click";
     if (linked && this.#example && mayLoad) {
       window.scrollTo(0, 0);
@@ -57,9 +71,32 @@ export class Link {
 
   /** Takes the link out of the address, or a reload would undo the reader's change. */
   close() {
+    const opened = this.#opened;
     this.#problem = "";
+    this.#opened = null;
     if (!this.isInAddress) return;
     history.replaceState(history.state, "", withoutShare(location.href));
+    if (opened && opened.own !== this.#parts.session.script) this.#returnOnBack(opened.own);
+  }
+
+  /** Says that the reader's saved script is only hidden, and leads back to it. */
+  view() {
+    const { t, source, ownScript } = this.#parts;
+    return this.#hidesOwn && ownScript() !== source.script
+      && h("p", { class: "row note" }, t("play.linked"),
+        button(t("play.close-link"), () => this.#showOwn(ownScript())));
+  }
+
+  get #hidesOwn() {
+    const { script } = this.#parts.session;
+    return script === this.#opened?.script && script !== this.#opened.own;
+  }
+
+  /** @param {string} own */
+  #showOwn(own) {
+    const { source, session, reset } = this.#parts;
+    if (own === source.script) reset();
+    else void session.replace(own);
   }
 
   get #example() {
@@ -77,14 +114,15 @@ export class Link {
   }
 
   /**
-   * Lets the browser's Back return to the present script. A change to the example takes its link
-   * out of the address, so there may be no hashchange.
+   * Lets the browser's Back return to the script from before the link. The link has left the
+   * address, so there may be no hashchange.
+   * @param {string} own
    */
-  #returnOnBack() {
-    const { session, session: { script }, context: { host } } = this.#parts;
-    const page = withoutShare(location.href);
+  #returnOnBack(own) {
+    const { host } = this.#parts.context;
+    const page = location.href;
     window.addEventListener("popstate", () => {
-      if (host.isConnected && location.href === page) void session.replace(script);
+      if (host.isConnected && location.href === page) this.#showOwn(own);
     }, { once: true });
   }
 }

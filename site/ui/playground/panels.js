@@ -142,7 +142,7 @@ export class Panels {
     const text = notice || link.problem;
     // An editor lists the other scripts itself, and a slide has no room for them.
     const hasOthers = !this.hasScript && !player.layout.isFitted;
-    return [h("div", { class: "alert", role: "alert", hidden: !text }, text),
+    return [h("div", { class: "alert", role: "alert", hidden: !text }, text), link.view(),
       !source.goal && savedScripts.view(session, hasOthers)];
   }
 
@@ -244,9 +244,11 @@ export class Panels {
     }, { "class": "tool", "aria-expanded": this.#isSharing });
   }
 
-  shareBox() {
+  /** @param {string} [ending] further parameters of the link */
+  shareBox(ending = "") {
     const { t, session: { script } } = this.parts;
-    return this.#isSharing && copyBox(t, t("play.link"), shareLink(location.href, script), 3);
+    return this.#isSharing
+      && copyBox(t, t("play.link"), shareLink(location.href, script) + ending, 3);
   }
 
   verdict(idle = "") {

@@ -92,7 +92,8 @@ export class Playground {
       onShow: () => this.#exercise.showEnding(), endsOnScript: host.dataset.ending === "script" });
     const batches = new BatchReader({ context, source, session, player, check });
     const exercise = new Exercise({ t, context, source, work, session, player, check });
-    const link = new Link({ t, context, source, session }, isPage);
+    const link = new Link({ t, context, source, session, ownScript: () => savedScripts.own,
+      reset: () => this.reset() }, isPage);
     const panels = new Panels({ t, context, source, work, session, player, actions, check, guide,
       batches, exercise, savedScripts, link, cluster: () => this.#cluster,
       evidence: () => this.#evidence, reset: () => this.reset() });

@@ -22,10 +22,16 @@ export class SavedScripts {
     const { context, source, work: { script: saved } } = parts;
     this.#parts = parts;
     /** @readonly */
-    this.opening = this.#withCurrentSetup(saved.text ?? source.script);
+    this.opening = this.own;
     this.#earlier = saved.earlier;
     this.#isResumed = this.opening !== source.script;
     this.#others = new OtherScripts(parts.t, context.update);
+  }
+
+  /** The reader's saved script, or else the author's. */
+  get own() {
+    const { source, work } = this.#parts;
+    return this.#withCurrentSetup(work.script.text ?? source.script);
   }
 
   noteReset() {
@@ -39,8 +45,9 @@ export class SavedScripts {
   view(session, hasOthers = true) {
     const { t, source: { goal, controls } } = this.#parts;
     const resumed = t(controls.includes("reset") ? "play.resumed-reset" : "play.resumed");
+    const isResumed = this.#isResumed && (session.isGuided || session.script === this.own);
     return [this.#earlierView(session),
-      goal !== "" && this.#isResumed && h("p", { class: "note resumed" }, resumed),
+      goal !== "" && isResumed && h("p", { class: "note resumed" }, resumed),
       hasOthers && this.othersView(session)];
   }
 

@@ -5,13 +5,15 @@ import { h } from "../base/dom.js";
 import { card, frame } from "./frame.js";
 import { tool } from "../player/transport.js";
 import { fullScreenButton } from "../present/full-screen-button.js";
-import { isRejected } from "../session/runs.js";
 import { icon } from "../stage/marks.js";
 import { confirmation, exampleOf, openExample } from "./examples.js";
-import { Modes } from "./modes.js";
+import { Modes, tellsMode } from "./modes.js";
 
 /** @import { Child } from "../base/dom.js" */
 /** @import { Panels } from "./panels.js" */
+
+/** Ends a share link in step mode, which the page then shows even before the engine has loaded. */
+const STEPS_HINT = "&mode=steps";
 
 /** The examples that show until the reader asks for all. */
 const FIRST_EXAMPLES = {
@@ -30,7 +32,8 @@ export class WindowLayout {
   constructor(panels) {
     const { session, work, source } = panels.parts;
     this.#panels = panels;
-    this.#modes = new Modes(session, work, source.script);
+    this.#modes = new Modes(session, work, source.script,
+      () => location.hash.endsWith(STEPS_HINT) ? "steps" : "kafka");
   }
 
   render() {
@@ -70,10 +73,10 @@ export class WindowLayout {
     return [controls, this.#script()];
   }
 
-  /** A script with a typo has no run, and so its picture does not show its mode. */
+  /** The picture of an empty script, or of one with a typo, does not show its mode. */
   get #isKafka() {
     const { player, session: { shown } } = this.#panels.parts;
-    return shown && !isRejected(shown) ? player.isTimed : this.#modes.current === "kafka";
+    return shown && tellsMode(shown) ? player.isTimed : this.#modes.current === "kafka";
   }
 
   #stepControls() {
@@ -89,7 +92,7 @@ export class WindowLayout {
       { part: "reset", class: "tool", disabled: session.script === start });
     return panels.script({
       tools: [panels.undoButton(), resetInMode, panels.shareButton()],
-      above: panels.shareBox(),
+      above: panels.shareBox(this.#modes.current === "steps" ? STEPS_HINT : ""),
       below,
       wraps: this.#isKafka, // Kafka mode's lines are long, and the sidebar is narrow
     });

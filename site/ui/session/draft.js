@@ -2,14 +2,15 @@
 
 /**
  * Where the reader's script is kept. The author's own is kept as null.
- * @typedef {Pick<import("../saved/script.js").SavedScript, "text" | "save" | "replace">}
- *   ScriptStore
+ * @typedef {Pick<import("../saved/script.js").SavedScript,
+ *   "text" | "others" | "save" | "replace">} ScriptStore
  */
 /**
  * What Undo returns to.
  * @typedef {object} Earlier
  * @property {string} script
  * @property {boolean} wasReplaced a different script took its place, and not an edit of it
+ * @property {boolean} wasTypedOver the reader changed it in the editor
  * @property {{ step: number, saved: string | null }} [guided] for a guide's script: the playhead,
  *   and the reader's own script
  * @property {(() => void) | undefined} [rewind] shows that state again, ahead of the replay
@@ -28,6 +29,19 @@ export function withSetup(setup, script) {
     if (index >= 0) fixed.splice(index, 1);
     return index < 0;
   }).join("\n");
+}
+
+/**
+ * Reports whether one script has all the lines of another, in their order.
+ * @type {(whole: string, part: string) => boolean}
+ */
+function hasLinesOf(whole, part) {
+  const wanted = part.trimEnd().split("\n");
+  let found = 0;
+  for (const line of whole.split("\n")) {
+    if (line === wanted[found]) found++;
+  }
+  return found === wanted.length;
 }
 
 export class Draft {
@@ -82,6 +96,17 @@ export class Draft {
   }
 
   /**
+   * Has an Undo set the present script aside, unless its lines stay within reach. So a row of
+   * Undos keeps only the longest.
+   * @param {string} next what the Undo leaves
+   */
+  detachIfLosingLines(next) {
+    const script = this.#script;
+    const others = this.#store?.others.filter((other) => other !== script) ?? [];
+    if (![next, ...others].some((kept) => hasLinesOf(kept, script))) this.detach();
+  }
+
+  /**
    * Makes a script the reader's.
    * @param {string} script
    * @param {string | null} saved what to keep in the store
@@ -98,19 +123,21 @@ export class Draft {
   /**
    * Lets Undo return to the present script.
    * @param {number} step at the playhead
-   * @param {Partial<Pick<Earlier, "rewind" | "wasReplaced">>} [how]
+   * @param {Partial<Pick<Earlier, "rewind" | "wasReplaced" | "wasTypedOver">>} [how]
    */
-  remember(step, { rewind, wasReplaced = false } = {}) {
-    const earlier = { script: this.#script, wasReplaced };
+  remember(step, { rewind, wasReplaced = false, wasTypedOver = false } = {}) {
+    const earlier = { script: this.#script, wasReplaced, wasTypedOver };
     const guided = { step, saved: this.#store?.text ?? null };
     this.#history.push(this.#isGuided ? { ...earlier, guided } : { ...earlier, rewind });
   }
 
   /** Goes back to the last script that was remembered, and returns the step to show. */
   undo() {
-    const { script = this.#script, wasReplaced, guided, rewind } = this.#history.pop() ?? {};
+    const { script = this.#script, wasReplaced, wasTypedOver, guided, rewind } =
+      this.#history.pop() ?? {};
     rewind?.();
     if (wasReplaced) this.detach();
+    if (wasTypedOver) this.detachIfLosingLines(script);
     this.save(script, guided?.saved);
     if (guided) this.show(script, true);
     return guided?.step ?? Infinity;

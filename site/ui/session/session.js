@@ -36,6 +36,8 @@ export class ScriptSession {
   #clock = null;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #typingTimer;
+  /** @type {string | null} the editor's last text, until another script takes its place */
+  #typed = null;
 
   /** @param {SessionOptions} options */
   constructor({ context, lesson, script = lesson.script, hasGuide = false, store, hooks }) {
@@ -66,6 +68,11 @@ export class ScriptSession {
 
   get isTyping() {
     return this.#typingTimer !== undefined;
+  }
+
+  /** The script came from the editor, and not from a button, a link or Undo. */
+  get isTyped() {
+    return this.script === this.#typed;
   }
 
   get canUndo() {
@@ -133,7 +140,8 @@ export class ScriptSession {
    */
   type(script) {
     this.#clock?.pause();
-    if (!this.isTyping) this.#draft.remember(this.stepsBegun);
+    if (!this.isTyping) this.#draft.remember(this.stepsBegun, { wasTypedOver: true });
+    this.#typed = script;
     this.#draft.save(script);
     clearTimeout(this.#typingTimer);
     this.#typingTimer = setTimeout(() => this.replay(), TYPING_MS);
@@ -172,8 +180,12 @@ export class ScriptSession {
     this.#verdict = null;
   }
 
-  /** Takes back a waiting press, or else the last change. After a reload, the last line goes. */
+  /**
+   * Takes back a waiting press, or else the last change. After a reload, the last line goes. There
+   * is no Redo, so a script that loses what the reader may have typed is set aside.
+   */
   undo() {
+    this.#typed = null;
     const wasWaiting = this.#presses.undo();
     if (wasWaiting) this.#context.update();
     else if (!this.#draft.hasHistory) this.press({ edit: "undo" });
@@ -210,6 +222,7 @@ export class ScriptSession {
     const isCut = edit.atMs !== undefined && "script" in reply
       && !reply.script.startsWith(withoutLastLine(script));
     if (isCut) this.#draft.detach();
+    if (edit.edit === "undo" && "script" in reply) this.#draft.detachIfLosingLines(reply.script);
     if (this.#activeClock) this.#activeClock.accept(edit.edit, reply);
     else if ("refusal" in reply) this.#hooks.onRefusal(reply.refusal);
     else this.#acceptPress(edit.edit, reply);
@@ -342,6 +355,7 @@ export class ScriptSession {
   #leave(isUndoable) {
     if (isUndoable) this.#draft.remember(this.stepsBegun, { wasReplaced: true });
     this.#draft.detach();
+    this.#typed = null;
     this.#presses.clear();
   }
 
