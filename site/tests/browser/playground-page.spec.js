@@ -94,7 +94,7 @@ test("the page runs on a first visit, and then keeps a script for each mode @ci"
     const mine = await play.script.inputValue();
     await play.script.fill("");
     await expect.poll(() => play.element.evaluate(({ result }) => result?.script)).toBe("");
-    await expect(play.button("play.send")).toBeHidden();
+    await expect(play.button("play.send").or(play.fault("crash"))).toBeHidden();
     await expect(play.element.getByText(/^Your other scripts/)).toBeVisible();
     await play.button("play.undo").click();
     await expect(play.script).toHaveValue(mine);

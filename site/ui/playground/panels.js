@@ -221,12 +221,14 @@ export class Panels {
       { class: "tool", disabled: !session.canUndo });
   }
 
-  /** @param {{ tools?: Child, above?: Child, below?: Child, wraps?: boolean }} [options] */
-  script({ tools = this.hasGuide && this.#history(), above, below, wraps = false } = {}) {
+  /** @param {{ tools?: Child, above?: Child, below?: Child, isKafka?: boolean }} [options] */
+  script({ tools = this.hasGuide && this.#history(), above, below, isKafka = false } = {}) {
     const { t, context, source: { setup, commands, goal }, session, cluster } = this.parts;
     const { script, errors, notes } = session;
     const editor = lazyEditor.view(t, context.update, ({ editorView }) => editorView(t, {
-      host: context.host, script, errors, notes, setup, commands, wraps,
+      host: context.host, script, errors, notes, setup, commands,
+      wraps: isKafka, // Kafka mode's lines are long, and the page's sidebar is narrow
+      ...isKafka && { placeholder: t("play.placeholder-kafka") },
       currentLine: this.#currentLine,
       onFocus: () => cluster()?.runner.pause(), // Run would move the caret
       onInput: (text) => session.type(text),

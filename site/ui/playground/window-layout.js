@@ -43,11 +43,13 @@ export class WindowLayout {
     const isTimed = player.recording ? player.isTimed : this.#modes.current === "kafka";
     const retry = !player.recording && panels.needsRun
       && h("div", { class: "controls" }, h("div", null, panels.runButton()));
+    // An emptied cluster has step mode's picture, on which a fault would change the mode.
+    const stepOptions = this.#isKafka ? { faults: () => [] } : {};
     return frame({
       state: isTimed ? "in-kafka-mode" : "",
       player: [this.#header(isTimed), panels.saveWarning(),
         this.#isKafka ? retry : this.#stepControls(),
-        panels.player(isTimed ? { extra: this.#phoneButtons() } : {})],
+        panels.player(isTimed ? { extra: this.#phoneButtons() } : stepOptions)],
       lanes: [isTimed ? panels.evidence() : player.transport.timelineView(),
         panels.extras({ hasShare: false })],
       details: [panels.alert(), this.#examples(), batches.selected && panels.bytes(),
@@ -94,7 +96,7 @@ export class WindowLayout {
       tools: [panels.undoButton(), resetInMode, panels.shareButton()],
       above: panels.shareBox(this.#modes.current === "steps" ? STEPS_HINT : ""),
       below,
-      wraps: this.#isKafka, // Kafka mode's lines are long, and the sidebar is narrow
+      isKafka: this.#isKafka,
     });
   }
 
