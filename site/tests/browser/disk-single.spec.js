@@ -302,7 +302,7 @@ test("the single file keeps the reader's work @ci", async ({ page, disk }) => {
     await playground.press("crash");
     expect(await page.evaluate(() => location.href)).toBe(url);
     const work = await playground.script.inputValue();
-    await page.goto(link.slice(0, -3));
+    await page.goto(link.slice(0, link.lastIndexOf("&mode=") - 3));
     await expect(playground.alert).toHaveText(playground.t("play.broken-link"));
     await expect(playground.script).toHaveValue(work);
   });

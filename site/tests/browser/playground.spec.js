@@ -154,7 +154,7 @@ test("in step mode a reader causes faults, edits, stops a run and shares @ci", a
     await play.script.fill("send mine\n");
     await play.expectCells("mine, offset 0 on A");
 
-    await page.goto(link.slice(0, -3));
+    await page.goto(link.slice(0, link.lastIndexOf("&mode=") - 3));
     await expect(play.alert).toHaveText(play.t("play.broken-link"));
     await expect(play.script).toHaveValue("send mine\n");
 
