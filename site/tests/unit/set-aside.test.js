@@ -177,6 +177,14 @@ test("a cluster's script that is typed anew leaves the other mode its own", asyn
   assert.equal(session.script, MINE);
 });
 
+test("two scripts that are pasted in turn each stay in their mode", async () => {
+  const { session, type, toggle } = await openPage(fakeStorage());
+  await type(MINE);
+  await type(CLUSTER);
+  await toggle();
+  assert.equal(session.script, MINE);
+});
+
 test("Undo of a deleted config line leaves the other mode its own", async () => {
   const storage = fakeStorage({ [KEY]: START + THEIRS, [`${KEY} steps`]: MINE });
   const { session, act, type, toggle } = await openPage(storage);

@@ -135,17 +135,20 @@ export class Modes {
   }
 
   /**
-   * A script may pass through the other mode while its config line is typed. When it has come back,
-   * that mode gets its own script again.
+   * A script may pass through the other mode while its config line is typed. If it comes back with
+   * all of its text, that mode gets its own script again.
    * @param {Mode} mode of the script that has just been stored
    * @param {string | null} former the script that this mode had
    */
   #followTyping(mode, former) {
+    const work = this.#work;
     const displaced = this.#displaced;
     if (displaced && displaced.mode !== mode) {
-      this.#work.keepScriptOf(displaced.mode, displaced.script);
-      if (displaced.script !== null) this.#work.script.removeOther(displaced.script);
       this.#displaced = null;
+      const passing = this.#scriptOf(displaced.mode).trim();
+      if (!this.#session.script.includes(passing)) return;
+      work.keepScriptOf(displaced.mode, displaced.script);
+      if (displaced.script !== null) work.script.removeOther(displaced.script);
     } else if (!this.#session.isTyped) {
       this.#displaced = null;
     } else if (this.#kept && this.#kept.mode !== mode) {
