@@ -142,7 +142,7 @@ export class Panels {
     const text = notice || link.problem;
     // An editor lists the other scripts itself, and a slide has no room for them.
     const hasOthers = !this.hasScript && !player.layout.isFitted;
-    return [h("div", { class: "alert", role: "alert", hidden: !text }, text),
+    return [h("div", { class: "alert", role: "alert", hidden: !text }, text), link.view(),
       !source.goal && savedScripts.view(session, hasOthers)];
   }
 
@@ -221,12 +221,14 @@ export class Panels {
       { class: "tool", disabled: !session.canUndo });
   }
 
-  /** @param {{ tools?: Child, above?: Child, below?: Child, wraps?: boolean }} [options] */
-  script({ tools = this.hasGuide && this.#history(), above, below, wraps = false } = {}) {
+  /** @param {{ tools?: Child, above?: Child, below?: Child, isKafka?: boolean }} [options] */
+  script({ tools = this.hasGuide && this.#history(), above, below, isKafka = false } = {}) {
     const { t, context, source: { setup, commands, goal }, session, cluster } = this.parts;
     const { script, errors, notes } = session;
     const editor = lazyEditor.view(t, context.update, ({ editorView }) => editorView(t, {
-      host: context.host, script, errors, notes, setup, commands, wraps,
+      host: context.host, script, errors, notes, setup, commands,
+      wraps: isKafka, // Kafka mode's lines are long, and the page's sidebar is narrow
+      ...isKafka && { placeholder: t("play.placeholder-kafka") },
       currentLine: this.#currentLine,
       onFocus: () => cluster()?.runner.pause(), // Run would move the caret
       onInput: (text) => session.type(text),
@@ -244,9 +246,11 @@ export class Panels {
     }, { "class": "tool", "aria-expanded": this.#isSharing });
   }
 
-  shareBox() {
+  /** @param {string} [ending] further parameters of the link */
+  shareBox(ending = "") {
     const { t, session: { script } } = this.parts;
-    return this.#isSharing && copyBox(t, t("play.link"), shareLink(location.href, script), 3);
+    return this.#isSharing
+      && copyBox(t, t("play.link"), shareLink(location.href, script) + ending, 3);
   }
 
   verdict(idle = "") {

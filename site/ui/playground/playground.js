@@ -9,7 +9,8 @@ import { translator } from "../base/i18n.js";
 import { chooseLayout, placementOf } from "../base/layouts.js";
 import { lessonReporter, withoutSteps } from "../widget/lesson-report.js";
 import { Player } from "../player/player.js";
-import { ElementWork, addressOf } from "../saved/element-work.js";
+import { addressOf } from "../saved/address.js";
+import { ElementWork } from "../saved/element-work.js";
 import { END, at, lineAfter, stay } from "../session/cue.js";
 import { ScriptSession } from "../session/session.js";
 import { showRefusal, showRun } from "../connect/show-run.js";
@@ -91,7 +92,8 @@ export class Playground {
       onShow: () => this.#exercise.showEnding(), endsOnScript: host.dataset.ending === "script" });
     const batches = new BatchReader({ context, source, session, player, check });
     const exercise = new Exercise({ t, context, source, work, session, player, check });
-    const link = new Link({ t, context, source, session }, isPage);
+    const link = new Link({ t, context, source, session, ownScript: () => savedScripts.own,
+      reset: () => this.reset() }, isPage);
     const panels = new Panels({ t, context, source, work, session, player, actions, check, guide,
       batches, exercise, savedScripts, link, cluster: () => this.#cluster,
       evidence: () => this.#evidence, reset: () => this.reset() });
