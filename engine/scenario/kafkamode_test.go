@@ -57,7 +57,7 @@ func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
 		"--group":        {"consumer c session.timeout.ms=6s", "consumer c group.id=g"},
 		"such as 5/s":    {"load 5", "load 1/m", "rate c -1/s"},
 		"unexpected":     {"load 0 --keys 2", "crash controller --keep 1", "restart controller --blank"},
-		"missing NAME":   {"producer acks=1", "consumer max.poll.records=1"},
+		"not a name":     {"producer acks=1", "consumer max.poll.records=1"},
 		"without spaces": {"fault Produce, drop-request"},
 		"drop-request":   {"fault Produce"},
 
@@ -104,7 +104,7 @@ func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
 }
 
 func TestTheNewWordsAreStillNamesAndRecords(t *testing.T) {
-	passes(t, "config mode=step; producer acks=1; consumer —rate; consumer controller --group kill; "+
+	passes(t, "config mode=step; consumer controller --group kill; "+
 		"topic load; send stop mode=kafka —keys; expect log=stop,kafka,—keys")
 	passes(t, kafka+"consumer a; kill a; kill b; wait 15s; expect isr=A,C")
 }

@@ -322,7 +322,6 @@ func TestTransactionsRefuseWhatCannotWork(t *testing.T) {
 
 func TestTheNewWordsRemainValuesAndNames(t *testing.T) {
 	passes(t, "send —delay —dela delay txn; expect log=—delay,—dela,delay,txn; "+
-		"producer —transactional; send a --from —transactional; consumer —isolation --group —isolation; "+
 		"producer txn —transactional; expect txn-state=Empty")
 }
 

@@ -14,8 +14,6 @@ func checkTopic(p *Parser, c *Command) *Error {
 		return nil
 	case name.Text == meta.OffsetsTopic && p.mode != stepMode:
 		return checkOffsetsTopic(p, c)
-	case strings.Contains(name.Text, "="):
-		return p.fail(name.Column, errMissing, "NAME", c.synopsis())
 	default:
 		return p.fail(name.Column, errTopicName)
 	}

@@ -152,11 +152,8 @@ func (c *Command) AutoCommits() bool {
 	return !c.Has("--commit") && c.Number("enable.auto.commit", 1) == 1
 }
 
-// checkClient refuses a setting in place of the name, and one that its shorthand contradicts.
+// checkClient refuses a setting that its shorthand contradicts.
 func checkClient(p *Parser, c *Command) *Error {
-	if name := c.Get("NAME"); p.mode == kafkaMode && strings.Contains(name.Text, "=") {
-		return p.fail(name.Column, errMissing, name.name, p.synopsis(c))
-	}
 	for _, v := range c.Values {
 		if long := c.Get(shorthands[v.name]); long.Given() && long.N != c.Get(v.name).N {
 			return p.fail(long.Column, errContradicts, long.name+"="+long.Text, v.name)
@@ -258,19 +255,19 @@ func checkFault(p *Parser, c *Command) *Error {
 // safe to print, like every other name in a run.
 func (c *Command) FaultRule() (fault.Rule, bool) {
 	rule, refusal := fault.Parse(string(c.Get("RULE").Data), fault.Simulated)
-	rule.Client, rule.Group = canonicalName(rule.Client), canonicalName(rule.Group)
+	rule.Client, rule.Group = nameInRule(rule.Client), nameInRule(rule.Group)
 	if !isPrintable(rule.Text) {
 		rule.Text = strconv.Quote(rule.Text)
 	}
 	return rule, refusal == nil
 }
 
-// canonicalName writes a rule's client or group as the command that introduces it does.
-func canonicalName(name string) string {
+// nameInRule writes a rule's client or group as the command that introduces it does.
+func nameInRule(name string) string {
 	if name == "" || strings.HasPrefix(name, `"`) && isPrintable(name) { // it has that form
 		return name
 	}
-	return literal.Quote([]byte(name))
+	return canonicalName(name)
 }
 
 func isPrintable(text string) bool {

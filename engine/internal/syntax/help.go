@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/text/textfmt"
 )
@@ -124,7 +125,10 @@ func (n Names) candidates(m Mode, before []string, last string) (all []string) {
 // choices returns the usual values of a parameter, each after prefix.
 func (n Names) choices(p *param, prefix string) (all []string) {
 	if p.kind == kindName {
-		return n(p.hint)
+		for _, name := range n(p.hint) {
+			all = append(all, literal.Name(name))
+		}
+		return all
 	}
 	list := p.choices()
 	if list == "" {

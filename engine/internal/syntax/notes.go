@@ -159,7 +159,7 @@ func meantOption(c *Command, words []word,
 			// Any word is a name, so only those that the script has introduced count.
 			v, ok := param.read(word{{text: value}})
 			if ok && (param.kind != kindName || known(name, v.Text)) {
-				return name + " " + v.Text, n
+				return name + " " + v.Word(), n
 			}
 		}
 	}

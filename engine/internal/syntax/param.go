@@ -105,7 +105,7 @@ func (p *param) read(w word) (v Value, ok bool) {
 	switch p.kind {
 	case kindSwitch: // it has no value to read
 	case kindName:
-		v.Text, ok = literal.Quote([]byte(text)), text != "" && len(text) <= 255
+		v.Text, ok = p.readName(text)
 	case kindError:
 		v.Text, ok = errorName(text)
 	case kindVerdict:
@@ -171,7 +171,7 @@ func (p *param) readList(w word) (string, bool) {
 		case isNumeric:
 			items = append(items, itoa(n))
 		case p.kind == kindNames:
-			items = append(items, literal.Quote([]byte(item.text())))
+			items = append(items, canonicalName(item.text()))
 		case p.kind == kindMarkers:
 			_, marker, ok := option.Choice(item.text(), "commit|abort")
 			if !ok {

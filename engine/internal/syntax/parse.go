@@ -158,6 +158,9 @@ func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 		case c.records:
 			c.addRecord(w)
 		case given < len(c.args):
+			if err := p.checkNames(c, &c.args[given], w); err != nil {
+				return err // advice on the option's spelling would still leave the name out
+			}
 			err = p.add(c, &c.args[given], w, "")
 		case c.settings != nil:
 			words, err = p.setting(c, w, words)
@@ -217,9 +220,9 @@ func optionName(w word, options []param, canBeValue bool) (string, bool) {
 	return "-" + name, first != '-' && len(name) > 3 && option.Near(name, known) != nil
 }
 
-// A saved script may have a record or a name such as —top or —delay, and must still run. So
-// exactOptions follow a long dash only if spelled in full, and twoDashOptions only where no value
-// could stand. Every new option belongs in the second list.
+// A saved script may have a record such as —top or —delay, and must still run. So exactOptions
+// follow a long dash only if spelled in full, and twoDashOptions only where no value could stand.
+// Every new option belongs in the second list.
 var (
 	exactOptions = []string{"--topic", "--partition", "--json", "--group", "--instance",
 		"--auto-commit"}
@@ -249,6 +252,9 @@ func (p *Parser) option(c *Command, name string, w word, rest []word) ([]word, *
 	if given == nil {
 		return nil, p.fail(w.column(), errNoValue, name, param.usage(p.language))
 	}
+	if err := p.checkNames(c, param, given); err != nil {
+		return nil, err
+	}
 	return rest, p.add(c, param, given, name+" ")
 }
 
@@ -277,6 +283,9 @@ func (p *Parser) setting(c *Command, w word, rest []word) ([]word, *Error) {
 	}
 	if c.name == "expect" && param.takesRange() {
 		given, rest = joinRange(given, rest)
+	}
+	if err := p.checkNames(c, param, given); err != nil {
+		return nil, err
 	}
 	return rest, p.add(c, param, given, param.label()+"=")
 }
@@ -331,7 +340,7 @@ func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 		return p.fail(w.column(), errInvalid, param.label(), option.Quote(w.text()), usage)
 	}
 	p.hasGroup = p.hasGroup || param.name == "--group"
-	c.Values, c.Echo = append(c.Values, v), append(c.Echo, prefix+v.Text)
+	c.Values, c.Echo = append(c.Values, v), append(c.Echo, prefix+v.Word())
 	return nil
 }
 

@@ -64,7 +64,7 @@ func (n Names) usual(p *param) []string {
 	case kindKey:
 		return append(n("key"), "other")
 	case kindName:
-		return append(n(p.hint), "other")
+		return append(n.choices(p, ""), "other")
 	}
 	return n.choices(p, "")
 }

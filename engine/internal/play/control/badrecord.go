@@ -6,6 +6,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/syntax"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/narration"
 )
 
@@ -29,7 +30,7 @@ func (p press) sendBad() string {
 	}
 	line := "send " + p.lastFailing.Get("--fail-on").Text
 	if topic := topicOf(p.lastFailing); topic != event.FirstTopic {
-		line += " --topic " + topic
+		line += " --topic " + literal.Name(topic)
 	}
 	return line + p.sender()
 }
@@ -72,7 +73,7 @@ func setOnError(script, action string) string {
 		}
 		topic := topicOf(line.Command) + event.DeadLetterSuffix
 		if action == "dead-letter" && !createsTopic(edited, topic) {
-			edited = append(edited, syntax.Lines("topic "+topic+" partitions=1")...)
+			edited = append(edited, syntax.Lines("topic "+literal.Name(topic)+" partitions=1")...)
 		}
 		line = without(line, "--on-error")
 		line.Text = line.With("--on-error "+quote(action), "--fail-on")

@@ -86,7 +86,7 @@ func (p press) load() string {
 	}
 	for _, option := range kept {
 		if last := p.loads[name]; last != nil && last.Has(option) {
-			line += " " + option + " " + last.Get(option).Text
+			line += " " + option + " " + last.Get(option).Word()
 		}
 	}
 	return line

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/syntax"
+	"kaenlog/engine/internal/text/literal"
 )
 
 // The first member that a control starts, and the line for the first consumer without a group.
@@ -29,7 +30,7 @@ func (c Consumer) start() string {
 		line += " --group " + c.Group
 	}
 	if c.Topic != "" {
-		line += " --topic " + c.Topic
+		line += " --topic " + literal.Name(c.Topic)
 	}
 	if c.AutoCommit {
 		line += " --auto-commit"

@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/syntax"
+	"kaenlog/engine/internal/text/literal"
 )
 
 // Scope says whose setting a row of the panel is.
@@ -180,7 +181,7 @@ func (s Setting) setOnConsumers(lines []syntax.Line, value string) string {
 
 // TopicLine returns the line that changes the setting of a topic.
 func (s Setting) TopicLine(topic, value string) string {
-	return "topic " + topic + " " + s.Name + "=" + quote(value)
+	return "topic " + literal.Name(topic) + " " + s.Name + "=" + quote(value)
 }
 
 // OnError returns what the consumers do with a bad record.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/syntax"
+	"kaenlog/engine/internal/text/literal"
 )
 
 // The first transactional producer that a control starts.
@@ -60,7 +61,7 @@ func (p press) sender() string {
 func (p press) topic() (chosen Topic, option string) {
 	for _, t := range p.Topics[1:] {
 		if t.Name == p.fields["topic"] {
-			return t, " --topic " + t.Name
+			return t, " --topic " + literal.Name(t.Name)
 		}
 	}
 	return p.Topics[0], ""

@@ -7,6 +7,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/control"
 	"kaenlog/engine/internal/play/run"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/story"
 	"kaenlog/engine/internal/view/transcript"
@@ -73,7 +74,8 @@ func flipLines(m *model.Model, request map[string]string) string {
 		flip.Broker = r.Name
 	}
 	if p := r.Partition; p != m.Partitions[0] {
-		flip.Log = " --topic " + p.Topic.Name + " --partition " + strconv.Itoa(int(p.Index))
+		flip.Log = " --topic " + literal.Name(p.Topic.Name) +
+			" --partition " + strconv.Itoa(int(p.Index))
 	}
 	return flip.Lines()
 }

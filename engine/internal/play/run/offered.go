@@ -47,7 +47,7 @@ func (s *Session) commandsJSON() (all jsonenc.Array) {
 				continue
 			}
 			for _, p := range s.model.Partitions {
-				try(line+" --topic "+p.Topic.Name+" --partition "+itoa(int64(p.Index)), actors[i], p.Name)
+				try(line+" "+logOptionsOf(p), actors[i], p.Name)
 			}
 		}
 	}

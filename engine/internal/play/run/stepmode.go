@@ -3,6 +3,7 @@ package run
 import (
 	"kaenlog/engine/internal/play/step"
 	"kaenlog/engine/internal/syntax"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -93,6 +94,6 @@ var stepExpectations = expectRules{
 		if c.IsMember {
 			return unknown{notOwner: c.Name}
 		}
-		return unknown{needs: "poll --topic " + p.Topic.Name}
+		return unknown{needs: "poll --topic " + literal.Name(p.Topic.Name)}
 	},
 }

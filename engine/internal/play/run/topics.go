@@ -5,6 +5,7 @@ import (
 
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/syntax"
+	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/view/model"
 )
@@ -89,26 +90,30 @@ func (s *runner) partitions(c *command, scope scope) ([]*model.Partition, *Error
 	}
 	t, index := topics[0], c.Get("--partition").N
 	if index >= int64(len(t.Partitions)) {
-		return nil, s.impossible(c, errNoPartition, t.Name, index, len(t.Partitions))
+		return nil, s.impossible(c, errNoPartition, literal.Name(t.Name), index, len(t.Partitions))
 	}
 	return t.Partitions[index:][:1], nil
+}
+
+// logOptionsOf returns the options that choose a partition.
+func logOptionsOf(p *model.Partition) string {
+	return "--topic " + literal.Name(p.Topic.Name) + " --partition " + itoa(int64(p.Index))
 }
 
 // unknownTopic also knows the name of a partition, as the transcript prints it.
 func (s *runner) unknownTopic(c *command, name string) *Error {
 	for _, p := range s.model.Partitions {
 		if p.Name == name {
-			return s.impossible(c, errMeantTopic, name,
-				"--topic "+p.Topic.Name+" --partition "+itoa(int64(p.Index)))
+			return s.impossible(c, errMeantTopic, name, logOptionsOf(p))
 		}
 	}
-	return s.unknownName(c, "topic", name, errNoTopic, errMeantTopic)
+	return s.unknownName(c, "topic", literal.Name(name), errNoTopic, errMeantTopic)
 }
 
 // unknownName reports a name that the command starter has not introduced, with the likely one.
 func (s *runner) unknownName(c *command, starter, name string, unknown, meant message) *Error {
 	if near := option.Near(name, s.names(starter)); near != nil {
-		return s.impossible(c, meant, name, near[0])
+		return s.impossible(c, meant, name, literal.Name(near[0]))
 	}
 	return s.impossible(c, unknown, name)
 }

@@ -29,6 +29,15 @@ func Quote(data []byte) string {
 	return text
 }
 
+// Name returns the word for a name that Quote has written, or for a valid topic. Unlike a key or a
+// value, a name also needs quotes if it begins with one hyphen.
+func Name(name string) string {
+	if strings.HasPrefix(name, "-") {
+		return strconv.Quote(name)
+	}
+	return name
+}
+
 // QuoteShort is Quote for a sentence, in which a long key or value is cut off.
 func QuoteShort(data []byte) string {
 	const maxCharacters = 24

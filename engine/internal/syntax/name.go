@@ -1,0 +1,76 @@
+package syntax
+
+import (
+	"cmp"
+	"strings"
+
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/literal"
+	"kaenlog/engine/internal/text/option"
+)
+
+// The names of clients, groups and topics. Any text can be one, so a line that lacks its name would
+// take a mistyped option or a setting for it. Such a name therefore needs quotes.
+
+var (
+	errNotAName = message{"{0} looks like an option or a setting, not a name: use {1}",
+		"{0} ดูเป็น option หรือ setting ไม่ใช่ชื่อ ให้ใช้ {1}"}
+	quoteIfName = message{" (if it is a name, put it in double quotes)",
+		" (ถ้าเป็นชื่อ ให้ใส่ในเครื่องหมายคำพูด)"}
+)
+
+// canonicalName returns the name of a client or a group as a run knows and prints it.
+func canonicalName(text string) string { return literal.Name(literal.Quote([]byte(text))) }
+
+func (p *param) isTopic() bool { return p.hint == topicOption.hint }
+
+// readName leaves a valid topic's name without quotes, because it also names the topic's folders.
+func (p *param) readName(text string) (string, bool) {
+	isValid := text != "" && len(text) <= 255
+	if p.isTopic() {
+		return literal.Quote([]byte(text)), isValid
+	}
+	return canonicalName(text), isValid
+}
+
+// Word returns the value as a script spells it.
+func (v Value) Word() string {
+	if v.kind == kindName {
+		return literal.Name(v.Text)
+	}
+	return v.Text
+}
+
+// checkNames refuses a parameter's name, or one of its list, that lacks the quotes which it needs.
+func (p *Parser) checkNames(c *Command, param *param, w word) *Error {
+	switch {
+	case param.kind == kindNames:
+		for w != nil {
+			var item word
+			item, w = w.cut(',')
+			if looksLikeOption(item) {
+				return p.notAName(param, item, param.usage(p.language))
+			}
+		}
+	case param.kind != kindName || !looksLikeOption(w):
+	case strings.HasPrefix(param.name, "--"):
+		return p.notAName(param, w, param.name+" "+cmp.Or(param.placeholder, param.hint))
+	default:
+		return p.notAName(param, w, p.synopsis(c))
+	}
+	return nil
+}
+
+// looksLikeOption reports whether a word begins with a dash or has "=", outside quotes.
+func looksLikeOption(w word) bool {
+	_, afterEquals := w.cut('=')
+	return afterEquals != nil || strings.HasPrefix(option.Fold(w[0].source), "-")
+}
+
+func (p *Parser) notAName(param *param, w word, usage string) *Error {
+	err := p.fail(w.column(), errNotAName, option.Quote(w.text()), usage)
+	if !param.isTopic() || meta.CheckName(literal.Quote(w.data())) == nil {
+		err.Message += p.say(quoteIfName)
+	}
+	return err
+}
