@@ -31,7 +31,7 @@ export interface Verdict {
 }
 
 export interface Progress {
-  search: "task-data" | "long-outage" | "other-data";
+  search: "task-data" | "long-outage" | "other-data" | "set-order";
   faults: number;
   done: number;
   total: number;

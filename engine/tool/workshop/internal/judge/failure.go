@@ -46,6 +46,12 @@ func (r *Report) explainFailure(t *trial) error {
 		r.addDetail("This run has other data than the task. {0}",
 			"การรันนี้ใช้ข้อมูลอีกชุด ไม่ใช่ชุดในโจทย์: {0}", run.Setup.DescribeData(r.Language))
 	}
+	if run.Setup.ReordersSets {
+		r.addDetail(
+			"In this run, sets give their items in another order, as they may in Python. If the order "+
+				"matters, use min(), sorted() or a list.",
+			"การรันนี้ให้ set คืนสมาชิกในลำดับอื่น ซึ่งเกิดขึ้นได้ใน Python ถ้าลำดับมีผล ให้ใช้ min(), sorted() หรือ list")
+	}
 	r.nameFaults(run.FaultPhrases())
 	if t.shown.severity <= level.Strict && len(run.Faults) > 0 {
 		r.explainStrictness(t)

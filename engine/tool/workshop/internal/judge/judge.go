@@ -100,7 +100,7 @@ func (t *trial) report() *Report {
 				"None of those broke it.",
 			"โปรแกรมเรียกคำสั่งมากจนการค้นหาต้องหยุดหลังลองไป {0} แบบ ซึ่งยังไม่มีแบบไหนทำให้พัง", r.Histories))
 	default:
-		r.explainHolds()
+		r.explainHolds(t.program.UsesSets())
 	}
 	if err != nil {
 		r.explainUnfinished(r.Say("The judge could not run this program: {0}",
@@ -137,7 +137,7 @@ func (r *Report) explainInvalid(mistake *program.Error) {
 	r.Details = []string{mistake.Message}
 }
 
-func (r *Report) explainHolds() {
+func (r *Report) explainHolds(usesSets bool) {
 	r.Verdict = Holds
 	r.Headline = r.Say("We could not break it.", "เรายังหาทางทำให้พังไม่เจอ")
 	outage := ""
@@ -151,6 +151,10 @@ func (r *Report) explainHolds() {
 		"เราลองไป {0} แบบ คือวาง fault ไม่เกิน {1} ครั้งครบทุกตำแหน่งกับข้อมูลในโจทย์{2} "+
 			"และลองข้อมูลอีกชุดกับ fault ไม่เกิน 1 ครั้ง",
 		r.Histories, r.Level.MaxFaults, outage)
+	if usesSets {
+		r.addDetail("That includes runs in which sets give their items in another order.",
+			"ในนั้นรวมการรันที่ set คืนสมาชิกในลำดับอื่นด้วย")
+	}
 	r.addDetail("More faults, or data that we did not try, might still break it.",
 		"ถ้า fault มากกว่านี้ หรือเจอข้อมูลที่เราไม่ได้ลอง ก็อาจยังพังได้")
 }

@@ -34,6 +34,9 @@ type trial struct {
 func newTrial(e entry, limit int) *trial {
 	t := &trial{entry: e}
 	for _, p := range e.players() {
+		if p.Name == level.SetOrder && !e.program.UsesSets() {
+			continue // it would repeat the first search
+		}
 		t.searches = append(t.searches, newSearch(p, limit))
 	}
 	return t

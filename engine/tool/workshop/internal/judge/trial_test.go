@@ -126,3 +126,25 @@ func TestSkippingCrashesChangesOnlyTheNumberOfHistories(t *testing.T) {
 		t.Errorf("%d histories, and %d with every crash", skipping, every)
 	}
 }
+
+func TestAProgramMayNotRelyOnTheOrderOfASet(t *testing.T) {
+	const first, says = "list(pending)[0]", "give their items in another order"
+	lv := level.Find("parallel")
+	source := programNamed(t, lv, "fails1.takes-a-sets-first-for-the-lowest")
+	for lowest, want := range map[string]Verdict{
+		first:                                 Fails,
+		"next(o for o in pending)":            Fails,
+		"set(sorted(pending)).pop()":          Fails,
+		"list(set(o for o in pending))[0]":    Fails,
+		"min(pending)":                        Holds,
+		"sorted(pending, reverse=True).pop()": Holds,
+	} {
+		r := Judge(lv, []byte(strings.Replace(source, first, lowest, 1)), Options{})
+		if r.Verdict != want || r.IsOtherData || !strings.Contains(r.Text(), says) {
+			t.Errorf("%s:\n%s", lowest, r.Text())
+		}
+	}
+	if text := judgeNamed(t, "parallel", "holds.solution").Text(); strings.Contains(text, says) {
+		t.Errorf("a program without a set:\n%s", text)
+	}
+}

@@ -21,6 +21,7 @@ const (
 	TaskData   SearchName = "task-data"
 	LongOutage SearchName = "long-outage"
 	OtherData  SearchName = "other-data"
+	SetOrder   SearchName = "set-order"
 )
 
 // Searches returns the searches that a program must pass. Only a level with outages has a long one.
@@ -37,7 +38,10 @@ func (l *Level) Searches() []*Search {
 
 	other := Search{Name: OtherData, Setup: first.Setup, MaxFaults: 1}
 	other.Setup.Data = l.otherData
-	return append(searches, &other)
+
+	reordered := Search{Name: SetOrder, Setup: first.Setup, MaxFaults: l.MaxFaults}
+	reordered.Setup.ReordersSets = true
+	return append(searches, &other, &reordered)
 }
 
 // HasOutages reports whether a send or a charge can fail many times in a row.

@@ -58,7 +58,7 @@ var types = starlark.StringDict{
 	"list":      universal("list"),
 	"range":     around(universal("range"), boundedRange),
 	"reversed":  starlark.NewBuiltin("reversed", reversed),
-	"set":       around(universal("set"), makingKeys),
+	"set":       around(universal("set"), fillingSet(makingKeys)),
 	"string":    around(universal("str"), writing(strOf)),
 	"tuple":     around(universal("tuple"), makingTuple),
 	"zip":       starlark.NewBuiltin("zip", zip),

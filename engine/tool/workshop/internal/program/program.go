@@ -148,6 +148,9 @@ func (p *Program) execute(thread *starlark.Thread, objects starlark.StringDict) 
 	predeclared := maps.Clone(p.own)
 	maps.Copy(predeclared, objects)
 	predeclared[loopHook] = looping(thread)
+	if reordersSets(thread) {
+		maps.Copy(predeclared, reorderingHooks)
+	}
 	_, err = p.compiled.Init(thread, predeclared)
 	return err
 }

@@ -1,6 +1,10 @@
 package world
 
-import "go.starlark.net/starlark"
+import (
+	"go.starlark.net/starlark"
+
+	"kaenlog/engine/tool/workshop/internal/program"
+)
 
 // This file decides when a program that loops for ever has had its chance.
 
@@ -52,6 +56,9 @@ func (r *Run) renewBudget() {
 
 func (r *Run) newThread(p *process) *starlark.Thread {
 	thread := &starlark.Thread{Steps: r.spent.steps, Print: r.print}
+	if r.Setup.ReordersSets {
+		program.ReorderSets(thread)
+	}
 	thread.SetMaxExecutionSteps(MaxSteps)
 	thread.OnMaxSteps = func(*starlark.Thread) {
 		p.ending = Stuck

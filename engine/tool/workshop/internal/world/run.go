@@ -23,6 +23,9 @@ type Setup struct {
 	// IsGoalMet is asked when a program has run out of input, to decide whether to wait for it.
 	IsGoalMet func(*Run) bool
 
+	// ReordersSets gives the program's sets another order than that of their items' arrival.
+	ReordersSets bool
+
 	// ListsEveryCrash adds the crashes and power cuts to Run.Next that would repeat another history.
 	ListsEveryCrash bool
 }
