@@ -62,6 +62,9 @@ func (r *report) headline() string {
 	case r.HasCaveat(settings.EmptyFile):
 		return say("We cannot tell, because a file has no values.",
 			"ยังบอกไม่ได้ เพราะมี file ที่ไม่มีค่าอะไรเลย")
+	case r.missingClient() != "":
+		return say("We cannot tell, because we found no {0}, and a file has no setting.",
+			"ยังบอกไม่ได้ เพราะไม่พบ {0} และมี file ที่ไม่มี setting เลย", r.missingClient())
 	case r.HasCaveat(settings.Hidden) && !lost.Found && !skipped.Found:
 		return say("We found no loss, but an override hides a riskier value.",
 			"ไม่พบ record หาย แต่มีค่าที่เสี่ยงกว่าถูก override ไว้")

@@ -51,8 +51,9 @@ FILE has properties, YAML, environment variables, a client's log, the output of 
 or code; - is standard input. The exit status is also 1 if the client would refuse to start, or
 if no setting is recognised.
 
---fail-on also fails if its problem is undecided, or a file is empty. Source code can fail the
-audit but cannot pass it, so in CI check settings files, or a client's log of its settings.
+--fail-on also fails if its problem is undecided, if a file is empty, or if a file has no setting
+and the others have no client. Source code can fail the audit but cannot pass it, so in CI check
+settings files, or a client's log of its settings.
   klog audit FILE... --fail-on lost
 Answer its questions with --assume. Unlike --set, that never hides a value in your files.
 `

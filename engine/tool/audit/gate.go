@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/tool/audit/internal/judge"
+	"kaenlog/engine/tool/audit/internal/scan"
 	"kaenlog/engine/tool/audit/internal/search"
 	"kaenlog/engine/tool/audit/internal/settings"
 	"kaenlog/engine/tool/cli"
@@ -49,13 +50,38 @@ func (r *report) exit(isStrict bool) (status int, stderr string) {
 	add("found ", careful, " (careful settings fail this --fail-on too)")
 	add("cannot tell: ", undecided, "")
 	add("cannot tell from source code: ", asWritten, "")
-	add("no values in ", r.emptyFiles(), "")
+	add("no values in ", r.filesWith(settings.EmptyFile), "")
+	if client := r.missingClient(); client != "" {
+		add("no "+client+" was found, and no setting in ", r.filesWith(settings.NoSetting),
+			": pass the "+client+"'s settings, or leave that file out")
+	}
 	return status, stderr
 }
 
-func (r *report) emptyFiles() (names []string) {
+// missingClient names the client that the answer needs and the input lacks, if a file without any
+// setting may have been meant to have it. Otherwise it returns "".
+func (r *report) missingClient() string {
+	if !r.HasCaveat(settings.NoSetting) {
+		return ""
+	}
+	if !r.Has(scan.Producer) && !r.Has(scan.Consumer) {
+		return "client"
+	}
+	for _, p := range r.asked {
+		side := scan.Producer
+		if p.IsOfConsumer() {
+			side = scan.Consumer
+		}
+		if !r.Has(side) {
+			return string(side)
+		}
+	}
+	return ""
+}
+
+func (r *report) filesWith(kind settings.CaveatKind) (names []string) {
 	for _, c := range r.Caveats {
-		if c.Kind == settings.EmptyFile {
+		if c.Kind == kind {
 			names = append(names, c.File)
 		}
 	}

@@ -108,7 +108,30 @@ func TestAFailedExportFailsTheGate(t *testing.T) {
 		{beside, "", 0, "no values in 2 (--strict"},
 		{beside, "--strict", 1, "no values in 2"},
 		{beside + "terraform {\n  backend \"s3\" {}\n}", gate, 0, "We found no setting"},
-		{beside + "server.port=80", gate, 0, "2:1: We found no setting"},
+	})
+}
+
+func TestAFileWithoutASettingFailsTheGateThatLacksItsClient(t *testing.T) {
+	const (
+		beside     = carefulTopic + "\n==\n"
+		port       = "server.port=80"
+		noClient   = "no client was found, and no setting in 2"
+		deployment = "kind: Deployment\nspec:\n  replicas: 3"
+		consumer   = "\n==\ngroup.id=cooks\nauto.offset.reset=earliest"
+	)
+	checkGates(t, []gateCase{
+		{beside + port, gate, 1, noClient},
+		{beside + port, "--faults 0", 0, "We cannot tell, because we found no client"},
+		{beside + port, "--faults 0 --strict", 1, noClient},
+		{beside + `{"port": 80}`, gate + "--faults 0", 1, noClient},
+		{beside + deployment, gate + "--faults 0", 1, noClient},
+		{beside + "server:\n  port: [80\n  host: a", gate + "--faults 0", 1, noClient},
+		{beside + port + consumer, gate + "--faults 0", 1, "no producer was found"},
+
+		{beside + port + consumer, "--faults 0 --fail-on skipped", 0, "2:1: We found no setting"},
+		{beside + port + "\n==\nacks=all", gate + "--faults 0", 0, "2:1: We found no setting"},
+		{beside + port, gate + "--faults 0 --assume acks=all", 0, "2:1: We found no setting"},
+		{beside + "log.dirs=/data", gate + "--faults 0", 0, "No client was checked"},
 	})
 }
 

@@ -21,6 +21,7 @@ const (
 	Hidden    CaveatKind = iota // an override hides a riskier value
 	EmptyFile                   // as a failed export leaves it
 	Untested                    // a setting can lose records in a way that the search does not try
+	NoSetting                   // a file has other values, and may be the wrong one for a client
 	Remark                      // it does not change the headline
 )
 
