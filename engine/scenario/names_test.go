@@ -26,11 +26,14 @@ func TestAnOptionOrASettingIsNoName(t *testing.T) {
 func TestARefusedNameGetsAdviceThatWorks(t *testing.T) {
 	const quotes = " (if it is a name, put it in double quotes)"
 	for line, want := range map[string]string{
-		"producer -idempotent": "use producer NAME [--idempotent] [--acks A] [--transactional] " +
-			"[--id ID]" + quotes,
-		"consumer c --group id=g": "use --group G" + quotes,
-		"poll --topic -x":         "use --topic NAME" + quotes,
-		"poll --topic name=x":     "use --topic NAME", // no topic can have that name
+		"producer -idempotent":      "use producer NAME --idempotent" + quotes,
+		"producer acks=all":         "use producer NAME --acks A" + quotes,
+		kafka + "producer acks=all": "use producer NAME acks=VALUE" + quotes,
+		kafka + "reset -x earliest": "use reset GROUP OFFSET" + quotes,
+		"topic partitions=3":        "use topic NAME partitions=VALUE",
+		"consumer c --group id=g":   "use --group G" + quotes,
+		"poll --topic -x":           "use --topic NAME" + quotes,
+		"poll --topic name=x":       "use --topic NAME", // no topic can have that name
 	} {
 		errs := play(line, scenario.Options{}).Errors()
 		if len(errs) != 1 || !strings.HasSuffix(errs[0].Message, want) {

@@ -1,7 +1,6 @@
 package syntax
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -110,7 +109,7 @@ func (p *Parser) meantSpelling(s *spec, typed string) string {
 		return meantKafkaLines[key]
 	}
 	if o := findParam(s.options, "--"+typed); o != nil { // an option without its dashes
-		return strings.TrimSpace(o.name + " " + cmp.Or(o.placeholder, o.hint))
+		return o.optionUsage()
 	}
 	name, isOption := strings.CutPrefix(typed, "--")
 	if isOption && findParam(s.options, typed) == nil { // a setting, written as an option

@@ -54,11 +54,29 @@ func (p *Parser) checkNames(c *Command, param *param, w word) *Error {
 		}
 	case param.kind != kindName || !looksLikeOption(w):
 	case strings.HasPrefix(param.name, "--"):
-		return p.notAName(param, w, param.name+" "+cmp.Or(param.placeholder, param.hint))
+		return p.notAName(param, w, param.optionUsage())
 	default:
-		return p.notAName(param, w, p.synopsis(c))
+		return p.notAName(param, w, meantLine(c.in(p.mode), w))
 	}
 	return nil
+}
+
+// meantLine returns a command with its arguments, and with the setting or the option that a word
+// most likely stands for. The whole synopsis would not fit under the stage on a phone.
+func meantLine(s *spec, w word) string {
+	words := append([]string{s.name}, names(s.args)...)
+	typed := strings.TrimLeft(option.Fold(w[0].text), "-")
+	if setting := findParam(s.settings, typed); setting != nil {
+		words = append(words, setting.name+"=VALUE")
+	} else if near := option.Near(typed, names(s.options)); len(near) == 1 {
+		words = append(words, findParam(s.options, near[0]).optionUsage())
+	}
+	return strings.Join(words, " ")
+}
+
+// optionUsage returns an option with what stands for its value, such as "--group G".
+func (p *param) optionUsage() string {
+	return strings.TrimSpace(p.name + " " + cmp.Or(p.placeholder, p.hint))
 }
 
 // looksLikeOption reports whether a word begins with a dash or has "=", outside quotes.
