@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -161,54 +160,4 @@ func (r *reading) makeUnknown(name string, unknown Value) {
 		r.Parts = append(r.Parts, nearest)
 	}
 	nearest.given[name] = unknown
-}
-
-// warnOfUnusedFiles keeps a file that gave nothing from seeming to have been checked.
-func (r *reading) warnOfUnusedFiles(entries []scan.Entry) {
-	isUsed, hasEntries := map[string]bool{}, map[string]bool{}
-	isOfCluster := map[string]bool{} // so nobody has passed it for a client
-	isAboutPods := map[mention]bool{}
-	for _, e := range entries {
-		hasEntries[e.File] = true
-		isOfCluster[e.File] = isOfCluster[e.File] || r.document(e.Document).isOfBroker
-		for i := e.FirstFragment; i <= e.LastFragment && r.countsPods(e); i++ {
-			isAboutPods[mention{i, Replicas}] = true
-		}
-	}
-	for _, code := range r.text.Code { // such as a backend.tf with only an empty block
-		isOfCluster[code.File] = isOfCluster[code.File] || terraformBlock().MatchString(code.Text)
-	}
-	for _, c := range r.Caveats {
-		isUsed[c.File] = true
-	}
-	for m := range r.isRead {
-		if !isAboutPods[m] {
-			isUsed[r.text.Fragments[m.fragment].File] = true
-		}
-	}
-	for _, w := range r.Warnings {
-		if w.Setting != "" {
-			isUsed[w.File] = true
-		} else { // such as one about invalid YAML
-			hasEntries[w.File] = true
-		}
-	}
-	for _, p := range r.Parts {
-		isUsed[p.File], isUsed[p.brokers.at.File] = true, true
-	}
-	for _, file := range slices.Sorted(maps.Keys(r.text.Lines)) {
-		switch at := (scan.Position{File: file, Line: 1}); {
-		case file == "", isUsed[file]:
-		case hasEntries[file], isOfCluster[file]:
-			kind := NoSetting
-			if isOfCluster[file] {
-				kind = Remark
-			}
-			r.addCaveat(kind, "", at, "We found no setting in this file.", "ไม่พบ setting ใน file นี้")
-		default:
-			r.addCaveat(EmptyFile, "", at,
-				"This file has no values at all. If a command wrote it, check that the command worked.",
-				"file นี้ไม่มีค่าอะไรเลย ถ้าสร้างจากคำสั่ง ให้ตรวจว่าคำสั่งนั้นทำงานสำเร็จ")
-		}
-	}
 }
