@@ -8,8 +8,8 @@ import (
 	"go.starlark.net/syntax"
 )
 
-// Starlark's sets keep their items in the order of arrival, and Python's promise no order. This file
-// gives them a second order, so that a judge can find a program that relies on the first.
+// Starlark's sets keep their items in the order of arrival, and Python's promise no order. This
+// file gives them a second order, so that a judge can find a program that relies on the first.
 //
 // A set is sorted whenever it gains an item. So whatever reads it sees the same order: a loop, pop,
 // a built-in function or an unpacking.
