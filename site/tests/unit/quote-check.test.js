@@ -183,6 +183,16 @@ ciTest("--update keeps the way in which HTML spells a line", () => {
   assert.deepEqual(contentsOf(folder), { "a.html": pageWith(7) });
 });
 
+ciTest("--update corrects a number beside a word with digits, and never the word", () => {
+  const thai = (text) => text.replace(/\P{ASCII}/gu, (char) => `&#${char.codePointAt(0)};`);
+  const pageWith = (offset, key) => thai(`<pre>&gt; send โต๊ะ3=tea\n...\n&gt; fetch 0\n...\n` +
+    `         ${offset}  ${key}  tea</pre><klog-quote run="klog play"></klog-quote>`);
+  const folder = folderOf({ "a.html": pageWith(5, "โต๊ะ3"), "b.html": pageWith(0, "โต๊ะ4") });
+  assert.equal(kaenLog(folder, "check", ".", "--update").status, 1);
+  assert.deepEqual(contentsOf(folder),
+    { "a.html": pageWith(0, "โต๊ะ3"), "b.html": pageWith(0, "โต๊ะ4") });
+});
+
 ciTest("--update aligns a table whose numbers have grown", () => {
   const command = ["dedup-demo", "--lang", "en", "--seq"];
   const pageWith = (seq) => {

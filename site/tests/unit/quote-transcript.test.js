@@ -45,6 +45,7 @@ const found = (under, printed = PRINTED) =>
 
 test("under a command stands all that it prints, apart from gaps", () => {
   for (const under of [PRINTED.join("\n"), `${PRINTED.join("\n")}\n\n`, "…", "...\n  row 0",
+    "\n…", "  sends 2\n\n…\n\n  row 0",
     "…\n  row 1\n…", "  sends 2\n…\n  row 0\n…\n  row 0", `…\n${PRINTED.join("\n")}\n…`]) {
     assert.deepEqual(found(under), [], under);
   }

@@ -127,6 +127,43 @@ test("a stale piece's place is the only run of lines that differs just in number
   }
 });
 
+test("digits after a letter belong to their word", () => {
+  for (const word of ["table@", "P@", "cook_@", "โต๊ะ@", "ที่@", "1@a@", "table1@"]) {
+    const lineWith = (digit) => `row ${word.replaceAll("@", digit)}`;
+    assert.deepEqual(found(lineWith(4), lineWith(3)), [["no-place", 1, null]], word);
+    assert.deepEqual(found(`${lineWith(4)} 9`, `${lineWith(4)} 10`),
+      [["changed", 1, `${lineWith(4)} 10`]], word);
+  }
+  assert.deepEqual(found("orders-0 ก-1 5ms", "orders-1 ก-2 7ms"),
+    [["changed", 1, "orders-1 ก-2 7ms"]]);
+});
+
+test("blank lines beside a gap or after the command do not count", () => {
+  for (const block of ["offset 7\n\n…\n\nคำตัดสิน", "offset 7\n \n\n...\nคำตัดสิน",
+    "$ x\n\noffset 7", "$ x \\\n  --flag\n\n\n…\n\n…\n\noffset 7\n\n…",
+    "end 10\n\n…\n\n== two =="]) {
+    assert.deepEqual(matchOf(block, OUTPUT).mismatches, [], block);
+  }
+  assert.deepEqual(found("$ x\n\n== one ==\n\n…\n\n== two ==\noffset 9"),
+    [["changed", 8, "offset 8"]]);
+});
+
+test("a demo's quote and a scenario's each inherit from the last of their own kind", () => {
+  const page = [];
+  const read = (block, run = null) => {
+    const source = readSource(keyOf, { run, setup: null }, () => block,
+      (isWanted) => page.findLast(isWanted));
+    page.push(source);
+    return source.error?.message ?? source.commands[0];
+  };
+  assert.equal(read("> a", "klog play"), "klog play");
+  assert.equal(read("  output"), "quote.error.no-prompt");
+  assert.equal(read("b", "klog idem-demo"), "klog idem-demo");
+  assert.equal(read("> c", "klog play"), "klog play");
+  for (const [block, command] of [["d", "klog idem-demo"], ["> e", "klog play"],
+    ["…\nf", "klog idem-demo"]]) assert.equal(read(block), command, block);
+});
+
 test("without a place, the first line that the output lacks is named", () => {
   assert.deepEqual(found("== one ==\nx\ny"), [["no-place", 2, null]]);
   assert.deepEqual(found("\n== one ==\nend 10\nx"), [["no-place", 4, null]]);

@@ -39,8 +39,8 @@ import { compare } from "../base/compare.js";
  * @property {Range[]} ranges where the pieces are, or belong. A piece without a place has none
  */
 
-/** A run of digits, with its minus sign. The hyphen in "orders-0" is none. */
-export const NUMBER = /(?:\B-)?\d+/g;
+/** A word keeps its digits, as in "table4", and its hyphen: "orders-0" has no minus sign. */
+const WORD_OR_NUMBER = /(?<word>[\p{L}\p{M}_][\p{L}\p{M}\d_]*-?)|(?:\B-)?\d+/gu;
 const LIKE_A_GAP = /^\s*[[(]?(\u2026|\.{3,})[\])]?\s*$/;
 const LIKE_A_COMMAND = /^\s*[$%]\s*$|^[\s$%>./]*(klog|kaen-log|npx|go run) .*-demo\b/;
 const LIKE_A_PROMPT = /^\s*>/;
@@ -87,10 +87,11 @@ export const placesOf = (lines, output) => occurrences(lines.map(wordsOf), outpu
  * A wider number also moves its column's heading, so any run of spaces may grow or shrink.
  * @param {string} line
  */
-const wordsOf = (line) => line.replace(NUMBER, "0").replace(/ +/g, " ").replace(/^ 0/, "0");
+const wordsOf = (line) => line.replace(WORD_OR_NUMBER, (_, word) => word ?? "0")
+  .replace(/ +/g, " ").replace(/^ 0/, "0");
 
 /** @param {string} line */
-const numbersOf = (line) => String(line.match(NUMBER));
+const numbersOf = (line) => String(line.match(/-?\d+/g));
 
 /** @type {(lines: string[], output: string[]) => number[]} */
 const occurrences = (lines, output) =>

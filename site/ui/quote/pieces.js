@@ -20,6 +20,7 @@ export const hasText = (line) => line.trim() !== "";
 export const withoutBlankEnd = (lines) => lines.slice(0, lines.findLastIndex(hasText) + 1);
 
 /**
+ * Blank lines at a piece's edges only set it off, and so do not count.
  * @param {string[]} lines
  * @param {number} start the index in the block of the first of them
  */
@@ -28,9 +29,10 @@ export function piecesOf(lines, start) {
   const pieces = [];
   let isAfterGap = true;
   for (const [index, line] of lines.entries()) {
+    if (isAfterGap && !hasText(line)) continue;
     if (!isGap(line) && isAfterGap) pieces.push({ start: start + index, lines: [] });
     if (!isGap(line)) pieces.at(-1)?.lines.push(line);
     isAfterGap = isGap(line);
   }
-  return pieces;
+  return pieces.map((piece) => ({ ...piece, lines: withoutBlankEnd(piece.lines) }));
 }

@@ -57,9 +57,7 @@ export function readSource(t, { run, setup }, readBlock, findPrevious) {
     const prompt = lines.slice(first, from).join("\n");
     if (prompt) source.commands.push(prompt.slice(PROMPT.length));
     source.isInherited = source.commands.length === 0;
-    // A scenario goes on after a demo's quote.
-    const isWanted = COMMAND_PROMPT.test(lines[first] ?? "") ? mayBeOfScenario : () => true;
-    const previous = source.isInherited ? findPrevious(isWanted) : undefined;
+    const previous = source.isInherited ? inheritedFrom(lines[first], findPrevious) : undefined;
     if (previous) source.commands = previous.commands;
     checkCommands(t, source.commands, lines, from);
 
@@ -73,13 +71,22 @@ export function readSource(t, { run, setup }, readBlock, findPrevious) {
     if (hasText(setup ?? "")) throw klogError("usage", t("quote.error.setup"));
     source.isEmpty = from === lines.length;
     source.pieces = piecesOf(lines.slice(from), from);
-    if (!source.pieces.some((piece) => piece.lines.some(hasText))) {
-      throw klogError("usage", t("quote.error.empty"));
-    }
+    if (source.pieces.length === 0) throw klogError("usage", t("quote.error.empty"));
   } catch (error) {
     source.error = /** @type {Error} */ (error);
   }
   return source;
+}
+
+/**
+ * Returns the quote whose command a block inherits. A scenario goes on after a demo's quote, and a
+ * demo after a scenario's. With no demo above it, output may be a scenario's that lacks its "> ".
+ * @param {string | undefined} firstLine
+ * @param {(isWanted: (source: Source) => boolean) => Source | undefined} findPrevious
+ */
+function inheritedFrom(firstLine, findPrevious) {
+  if (COMMAND_PROMPT.test(firstLine ?? "")) return findPrevious(mayBeOfScenario);
+  return findPrevious((source) => !isOfScenario(source)) ?? findPrevious(isOfScenario);
 }
 
 /**

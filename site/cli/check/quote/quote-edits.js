@@ -1,7 +1,6 @@
 // What --update writes into a page: new numbers, and the lines that a command lacks.
 
 import { showInvisibles } from "../../../ui/base/compare.js";
-import { NUMBER } from "../../../ui/quote/match.js";
 import { isBlank, marginBefore } from "../../read/lines.js";
 
 /** @import { Mismatch } from "../../../ui/quote/match.js" */
@@ -11,8 +10,11 @@ import { isBlank, marginBefore } from "../../read/lines.js";
 
 /** @typedef {Edit & { summary: string }} QuoteEdit with the words in which --update lists it */
 
-/** What may change in a line. The digits of a character reference, such as &#3588;, may not. */
-const FIELD = new RegExp(`(?<reference>&#?\\w+;)| *${NUMBER.source}| +`, "g");
+/**
+ * What is copied from the printed line. The digits of a word are among it, since both lines have
+ * the same words. Those of a character reference, such as &#3588;, are not.
+ */
+const FIELD = /(?<reference>&#?\w+;)| *-?\d+| +/g;
 
 /** @param {string} line */
 const fieldsOf = (line) =>
