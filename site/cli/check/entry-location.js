@@ -3,7 +3,7 @@
 
 import { basename, dirname, join, posix, relative, resolve, sep } from "node:path";
 
-import { builtFolderOf, outputFolderOf } from "../read/built-site.js";
+import { builtFolderOf, isProject, outputFolderOf } from "../read/built-site.js";
 import { fileAt, foldersAbove, isFile, isOutside } from "../read/files.js";
 
 /** @import { Site } from "../read/files.js" */
@@ -45,7 +45,9 @@ export function locateScript(reference, given) {
   const file = inSite ?? (mayBeStatic ? fileAt(src, page, given) : null);
   if (file) return { kind: "found", file };
 
-  const copy = built || reference.isFinished ? findCopy(src, roots, !!built) : undefined;
+  const isFixed = !!site.isBaseGiven && isFromRoot(src);
+  const homes = homesAmong(roots, { isBuilt: !!built, isFixed });
+  const copy = built || reference.isFinished ? findCopy(src, homes) : undefined;
   const root = copy?.root ?? site.root ?? built;
   if (!root) return { kind: "unknown" };
   const leavesSite = isOutside(pathFrom(root), site.base);
@@ -85,18 +87,32 @@ function urlsOf({ src, baseHref, page }, root, { base, origin = ANY_ORIGIN }) {
 }
 
 /**
+ * Reports whether a URL leads to the same place wherever a build puts its page.
+ * @param {string} src
+ */
+const isFromRoot = (src) => /^(\/|\w+:)/.test(src);
+
+/**
+ * Returns those of the possible roots in which a copy of the script proves a URL wrong.
+ * @param {string[]} roots
+ * @param {{ isBuilt: boolean, isFixed: boolean }} facts isFixed: no build can make the URL right by
+ *   moving the page. Otherwise a folder without a home page may be a project whose build does
+ */
+function homesAmong(roots, { isBuilt, isFixed }) {
+  const isInProject = (/** @type {number} */ i) => !roots.slice(0, i).some(isProject);
+  return roots.filter((root, i) => i === 0 || isFile(join(root, "index.html"))
+    || isBuilt && i === roots.length - 1 || isFixed && isInProject(i));
+}
+
+/**
  * Looks for a script in the page's own site: under each ending of its URL, and in `kaen-log`.
  * @param {string} src
- * @param {string[]} roots
- * @param {boolean} isBuilt
+ * @param {string[]} homes the folders in which that site may begin
  */
-function findCopy(src, roots, isBuilt) {
+function findCopy(src, homes) {
   const parts = src.replace(/[?#].*/s, "").split("/").filter((part) => !/^\.{0,2}$/.test(part));
   const paths = parts.map((_, i) => join(...parts.slice(i)));
   paths.push(join("kaen-log", basename(parts.join("/"))));
-  // A folder further up without a home page is a project, whose build may move the script.
-  const homes = roots.filter((root, i) =>
-    i === 0 || isFile(join(root, "index.html")) || isBuilt && i === roots.length - 1);
   return homes.flatMap((root) => paths.map((path) => ({ root, file: join(root, path) })))
     .find(({ file }) => isFile(file));
 }
@@ -108,5 +124,5 @@ function findCopy(src, roots, isBuilt) {
 function correctSrc(reference, { root, file }, site) {
   const path = urlPath(site.base + relative(root, file));
   const folder = new URL(".", urlsOf(reference, root, site).document).pathname;
-  return decodeURI(/^(\/|\w+:)/.test(reference.src) ? path : posix.relative(folder, path));
+  return decodeURI(isFromRoot(reference.src) ? path : posix.relative(folder, path));
 }

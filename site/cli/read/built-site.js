@@ -25,7 +25,7 @@ export const outputFolderOf = (file) => foldersAbove(file).findLast((folder) =>
   (isProject(dirname(folder)) || dirname(folder) === resolve()));
 
 /** @param {string} folder */
-const isProject = (folder) => existsSync(join(folder, "package.json"));
+export const isProject = (folder) => existsSync(join(folder, "package.json"));
 
 /**
  * Returns the outermost folder above a file that a generator is known to have written. The site

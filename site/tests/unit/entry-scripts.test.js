@@ -86,6 +86,24 @@ for (const folder of ["dist", "www"]) {
   });
 }
 
+test("a nested page's URL is checked in a site without a home page too", () => {
+  const correct = /: write src="\/course\/kaen-log\/klog-demo\.js"$/;
+  const site = { ...COURSE, origin: "https://a.test" };
+  for (const root of ["public/", "static/", "docs/www/", ""]) {
+    for (const page of ["part1/a.html", "part1/a/index.html"]) {
+      const messagesFor = (src) =>
+        messages({ [root + page]: html(src), [`${root}kaen-log/klog-demo.js`]: "" }, site);
+      for (const src of ["/kaen-log/klog-demo.js", "https://a.test/kaen-log/klog-demo.js",
+        "/course/klog/klog-demo.js"]) assert.match(messagesFor(src), correct, root + page + src);
+      assert.match(messagesFor("kaen-log/klog-demo.js"), NOT_FOUND, root + page);
+      assert.equal(messagesFor("/course/kaen-log/klog-demo.js"), "", root + page);
+    }
+  }
+  assert.equal(messages({ "app/a.html": html("/kaen-log/klog-demo.js"), "app/package.json": "{}",
+    "app/public/kaen-log/klog-demo.js": "", "kaen-log/klog-demo.js": "" }), "",
+  "a copy outside the project proves nothing");
+});
+
 test("a built site without the script is an error, although its sources have one", () => {
   const sources = { "public/kaen-log/klog-demo.js": "", "node_modules/kaen-log/klog-demo.js": "" };
   for (const name of ["klog-demo.js", "klog-demo.mjs", "klog-demo.all.js", "klog-demo-1a2b3c4d.js",
