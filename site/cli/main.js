@@ -7,6 +7,7 @@ import { DEMO_COMMANDS, demo } from "./demo.js";
 import { startEngine } from "./engine.js";
 import { play } from "./play.js";
 import { render } from "./render/render.js";
+import { print, printError } from "./terminal.js";
 
 const USAGE = `usage: kaen-log play [FILE] [OPTIONS]     run a scenario; see kaen-log play --help
        kaen-log check FILES... [OPTIONS]  check lessons; see kaen-log check --help
@@ -38,14 +39,14 @@ async function main([command, ...rest]) {
     case "render":
       return render(engine, rest);
     case "version": case "--version":
-      process.stdout.write(`kaen-log ${__KLOG_FILES__.version}\n`);
+      print(`kaen-log ${__KLOG_FILES__.version}\n`);
       return 0;
     case "help": case "--help": case "-h":
       if (rest[0] && COMMANDS.includes(rest[0])) return main([rest[0], "--help"]);
-      process.stdout.write(USAGE);
+      print(USAGE);
       return 0;
     default:
-      process.stderr.write(`kaen-log: ${command === undefined ? "missing command"
+      printError(`kaen-log: ${command === undefined ? "missing command"
         : `unknown command ${JSON.stringify(command)}`}\n${USAGE}`);
       return 2;
   }
@@ -59,6 +60,6 @@ process.stdout.on("error", (/** @type {NodeJS.ErrnoException} */ error) => {
 main(process.argv.slice(2)).then((status) => {
   process.exitCode = status;
 }, (error) => {
-  process.stderr.write(`kaen-log: ${error.message}\n`);
+  printError(`kaen-log: ${error.message}\n`);
   process.exitCode = 1;
 }).finally(() => engine.stop());

@@ -21,6 +21,7 @@ import { updateQuotes } from "./quote/quote-update.js";
 import { checkQuotes } from "./quote/quotes.js";
 import { Report } from "./report.js";
 import { checkScript, checkScriptFile } from "./scripts.js";
+import { onOneLine, print, printError } from "../terminal.js";
 
 /** @import { Caller } from "../../runtime/calls.js" */
 /** @import { Run } from "../../ui/quote/command.js" */
@@ -70,15 +71,15 @@ export async function check(engine, args) {
   try {
     command = readCommand(args);
   } catch (error) {
-    process.stderr.write(`kaen-log: check: ${/** @type {Error} */ (error).message}\n${USAGE}`);
+    printError(`kaen-log: check: ${/** @type {Error} */ (error).message}\n${USAGE}`);
     return 2;
   }
   const { files, named, help, strict, update, site } = command;
   if (help) {
-    process.stdout.write(HELP);
+    print(HELP);
     return 0;
   }
-  const report = new Report((line) => process.stderr.write(`${line}\n`));
+  const report = new Report((line) => printError(`${line}\n`));
   const context = { engine, report, site, parts: new Set(), runs: new Map(), updates: !!update };
   const isScript = (/** @type {string} */ file) => /\.klog$/i.test(file);
   const pages = files.filter((file) => !isScript(file) && (named.has(file) || !repeatsPages(file)));
@@ -96,10 +97,10 @@ export async function check(engine, args) {
   if (!summary) {
     const why = report.printed.size > 0 ? "see the lines above"
       : "no .klog file, klog fence, <klog-quote>, <klog-playground> or <klog-demo>";
-    process.stderr.write(`kaen-log: check: found nothing to check: ${why}\n`);
+    printError(`kaen-log: check: found nothing to check: ${why}\n`);
     return 1;
   }
-  process.stdout.write(`${summary}\n`);
+  print(`${summary}\n`);
   return Number(report.errors > 0 || !!strict && report.warnings > 0);
 }
 
@@ -115,7 +116,7 @@ function readCommand(args) {
     try {
       return filesIn(existsSync(path) && existsSync(script) ? script : path);
     } catch (error) {
-      throw new Error(`${path}: ${reasonOf(error)}`, { cause: error });
+      throw new Error(`${onOneLine(path)}: ${reasonOf(error)}`, { cause: error });
     }
   });
   const url = values["base-url"];
@@ -145,7 +146,7 @@ function warnOfLink(report, link, files) {
   const file = taggedFileBehind(link, new Set(checked.map((each) => realpathSync(each))));
   if (!file) return;
   report.warn({ file, line: 1 },
-    `not checked, because ${link} is a link to a folder: name that folder too`);
+    `not checked, because ${onOneLine(link)} is a link to a folder: name that folder too`);
 }
 
 /** @type {(context: Context, file: string) => Promise<void>} */

@@ -1,5 +1,7 @@
 // What a check has found.
 
+import { onOneLine } from "../terminal.js";
+
 /** @typedef {{ file: string, line: number }} Place */
 
 /** @type {(count: number, noun: string) => string} */
@@ -48,7 +50,7 @@ export class Report {
 
   /** @private @type {(place: Place, message: string) => boolean} */
   add({ file, line }, message) {
-    const text = `${file}:${line}: ${message}`;
+    const text = `${onOneLine(file)}:${line}: ${message}`;
     if (this.printed.has(text)) return false;
     this.printed.add(text);
     this.print(text);

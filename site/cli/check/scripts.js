@@ -5,6 +5,7 @@ import { existsSync } from "node:fs";
 import { callOutline, callPlay } from "../../runtime/calls.js";
 import { compare, showInvisibles } from "../../ui/base/compare.js";
 import { readBytes } from "../read/files.js";
+import { onOneLine } from "../terminal.js";
 
 /** @import { Context } from "./check.js" */
 /** @import { Place } from "./report.js" */
@@ -52,8 +53,9 @@ export async function checkScriptFile(context, file) {
     const found = differenceOf(readBytes(golden), got);
     if (!found) continue;
     const option = lang === "en" ? "" : ` --lang ${lang}`;
+    const command = onOneLine(`kaen-log play ${file}${option} > ${golden}`);
     report.error({ file: golden, line: found.line },
-      `${found.message}. If the script is right, run: kaen-log play ${file}${option} > ${golden}`);
+      `${found.message}. If the script is right, run: ${command}`);
   }
 }
 

@@ -7,6 +7,7 @@ import { readArgs } from "../args.js";
 import { RECORD, applyPlan, planCopy } from "./copy-folder.js";
 import { isFolder, reasonOf } from "../read/files.js";
 import { counted } from "../check/report.js";
+import { onOneLine, print, printError } from "../terminal.js";
 
 /** @import { Plan } from "./copy-folder.js" */
 
@@ -41,12 +42,12 @@ export function copy(args) {
   try {
     command = readCommand(args);
   } catch (error) {
-    process.stderr.write(`kaen-log: copy: ${/** @type {Error} */ (error).message}\n${USAGE}`);
+    printError(`kaen-log: copy: ${/** @type {Error} */ (error).message}\n${USAGE}`);
     return 2;
   }
   const { dir, help } = command;
   if (help) {
-    process.stdout.write(HELP);
+    print(HELP);
     return 0;
   }
   try {
@@ -54,12 +55,12 @@ export function copy(args) {
     const plan = planCopy(dir, readFiles());
     if (plan.conflicts.length > 0) throw new Error(describeConflicts(plan));
     applyPlan(plan);
-    process.stdout.write(describeResult(plan));
+    print(describeResult(plan));
     return 0;
   } catch (error) {
     const { syscall, message } = /** @type {NodeJS.ErrnoException} */ (error);
     const why = syscall ? `cannot update ${dir}: ${reasonOf(error)}` : message;
-    process.stderr.write(`kaen-log: copy: ${why}\n`);
+    printError(`kaen-log: copy: ${why}\n`);
     return 1;
   }
 }
@@ -133,4 +134,4 @@ function describeResult({ dir, files, outdated, obsolete, others }) {
 
 /** @param {string[]} names */
 const listed = (names) =>
-  names.slice(0, MAX_NAMED).join(", ") + (names.length > MAX_NAMED ? ", …" : "");
+  names.slice(0, MAX_NAMED).map(onOneLine).join(", ") + (names.length > MAX_NAMED ? ", …" : "");

@@ -10,6 +10,7 @@ import { loadAll } from "../../ui/base/lazy.js";
 import { Recording } from "../../ui/player/recording.js";
 import { commandsIn } from "../../ui/session/cue.js";
 import { UsageError, readArgs } from "../args.js";
+import { onOneLine, print, printError } from "../terminal.js";
 import { incidentFile } from "./render-incident.js";
 import { readInput } from "./render-input.js";
 import { pictureOf, themeOf } from "./render-picture.js";
@@ -47,12 +48,12 @@ export async function render(engine, args) {
   try {
     const command = readCommand(args);
     if (command) return await draw(engine, command);
-    process.stdout.write(HELP);
+    print(HELP);
     return 0;
   } catch (error) {
     const { message } = /** @type {Error} */ (error);
     const isUsage = error instanceof UsageError;
-    process.stderr.write(`kaen-log: render: ${message}\n${isUsage ? USAGE : ""}`);
+    printError(`kaen-log: render: ${message}\n${isUsage ? USAGE : ""}`);
     return isUsage ? 2 : 1;
   }
 }
@@ -109,7 +110,7 @@ async function draw(engine, command) {
   if (!story || exit === 2 || exit === 1 && !lesson?.expected) {
     for (const error of errors) {
       const { file, line } = placeOf(error.line);
-      process.stderr.write(`${file}:${line}: ${error.message}\n`);
+      printError(`${onOneLine(file)}:${line}: ${error.message}\n`);
     }
     return exit;
   }

@@ -213,3 +213,24 @@ ciTest("check fails if it has nothing to check, and on a warning only with --str
   assert.deepEqual(["a.md", "missing", "--what b", "b", "b --strict"]
     .map((words) => kaenLog(folder, `check ${words}`).status), [1, 2, 2, 0, 1]);
 });
+
+ciTest("no command prints the control characters of a file, or of its name", () => {
+  const odd = "\x1b[2K\r\x9b\u202e";
+  const name = `a${odd}\nforged`;
+  const folder = folderOf({
+    [`${name}.klog`]: `send tea\nexpect log=rice # ${odd}`, [`${name}.txt`]: odd,
+    [`${name}.md`]: `\`\`\`\n> roll # ${odd.replace("\r", "")}\n\`\`\`\n\n` +
+      '<klog-quote run="klog play"></klog-quote>',
+    "b.html": `<klog-playground script="send tea" icons="${odd}"></klog-playground>`,
+    [`site/${name}`]: "",
+  });
+  for (const args of [["check", "."], ["check", ".", "--update"], ["check", `no${name}`],
+    ["check", `--${odd}`], ["copy", "site"], ["copy", `b.html/${odd}`], [odd],
+    ["render", `${name}.klog`], ["render", "b.html"], ["play", `${name}.klog`],
+    ["produce-demo", "--dir", `b.html/${odd}`]]) {
+    const { stdout, stderr } = runCommand(args, { cwd: folder });
+    assert.notEqual(stdout + stderr, "");
+    assert.doesNotMatch(stdout + stderr, /(?!\n)[\p{Cc}\p{Cf}]|^forged/mu, JSON.stringify(args));
+  }
+  assert.match(kaenLog(folder, "copy site").stdout, /: a‹U\+001B›\[2K‹U\+000D›.*‹U\+000A›forged$/m);
+});
