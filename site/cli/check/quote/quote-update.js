@@ -2,6 +2,8 @@
 
 import { reasonOf } from "../../read/files.js";
 import { lineAt } from "../../read/page.js";
+import { onOneLine, print } from "../../terminal.js";
+import { withoutInterruption } from "./overwrite.js";
 import { judgePage } from "./quotes.js";
 import { rewriteFile } from "./rewrite.js";
 
@@ -20,13 +22,15 @@ export async function updateQuotes(context, { page, lessons }) {
   const edits = [...verdicts.values()].flatMap((verdict) => verdict.edits)
     .sort((a, b) => a.start - b.start);
   if (edits.length === 0) return;
-  try {
-    rewriteFile(file, text, edits);
-  } catch (error) {
-    context.report.error({ file, line: 1 }, `cannot be updated: ${reasonOf(error)}`);
-    return;
-  }
-  for (const { start, summary } of edits) {
-    process.stdout.write(`${file}:${lineAt(text, start)}: ${summary}\n`);
-  }
+  await withoutInterruption(() => {
+    try {
+      rewriteFile(file, text, edits);
+    } catch (error) {
+      context.report.error({ file, line: 1 }, `cannot be updated: ${onOneLine(reasonOf(error))}`);
+      return;
+    }
+    for (const { start, summary } of edits) {
+      print(`${onOneLine(file)}:${lineAt(text, start)}: ${summary}\n`);
+    }
+  });
 }

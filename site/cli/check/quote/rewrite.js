@@ -1,17 +1,15 @@
 // Changes parts of an author's file, and keeps every other byte.
 
 import { isUtf8 } from "node:buffer";
-import {
-  accessSync, closeSync, constants, fchmodSync, fchownSync, fsyncSync, openSync, readFileSync,
-  realpathSync, renameSync, rmSync, statSync, writeFileSync,
-} from "node:fs";
+import { readFileSync } from "node:fs";
 
 import { normalizeLineEndings } from "../../read/files.js";
+import { overwrite } from "./overwrite.js";
 
 /** @typedef {{ start: number, end: number, text: string }} Edit */
 
 /**
- * Errors: those of the file system; and the file is no longer `text`, or is not valid UTF-8.
+ * Errors: as for overwrite; and the file is no longer `text`, or is not valid UTF-8.
  * @param {string} file
  * @param {string} text the file as decodePage has read it, which the offsets refer to
  * @param {Edit[]} edits in order, without overlap
@@ -31,7 +29,7 @@ export function rewriteFile(file, text, edits) {
     changed = changed.slice(0, start) + edit.text.replaceAll("\n", lineEnd) +
       changed.slice(originalOffset(original, edit.end));
   }
-  replaceAtomically(realpathSync(file), Buffer.from(changed));
+  overwrite(file, bytes, Buffer.from(changed));
 }
 
 /**
@@ -42,34 +40,4 @@ function originalOffset(original, offset) {
   let at = Number(original.startsWith("\ufeff"));
   for (let i = 0; i < offset; i++) at += original.startsWith("\r\n", at) ? 2 : 1;
   return at;
-}
-
-/** @type {(file: string, bytes: Buffer) => void} */
-function replaceAtomically(file, bytes) {
-  accessSync(file, constants.W_OK); // a rename would replace a read-only file too
-  const { mode, uid, gid } = statSync(file);
-  const temporary = `${file}.${process.pid}.tmp`;
-  const copy = openSync(temporary, "wx", mode & 0o700);
-  try {
-    try {
-      keepOwner(copy, uid, gid);
-      fchmodSync(copy, mode);
-      writeFileSync(copy, bytes);
-      fsyncSync(copy);
-    } finally {
-      closeSync(copy);
-    }
-    renameSync(temporary, file);
-  } finally {
-    rmSync(temporary, { force: true });
-  }
-}
-
-/** @type {(descriptor: number, uid: number, gid: number) => void} */
-function keepOwner(descriptor, uid, gid) {
-  try {
-    fchownSync(descriptor, uid, gid);
-  } catch (error) {
-    throw new Error("it would get another owner: run the check as its owner", { cause: error });
-  }
 }
