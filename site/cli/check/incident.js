@@ -35,7 +35,7 @@ import { checkIcons } from "./slips.js";
 export async function checkIncident(context, incident, places) {
   const { engine, report } = context;
   const { script, goal } = places.source;
-  const alert = /** @type {Node} */ (incident.alert);
+  const alertTime = places.inAttribute(/** @type {Node} */ (incident.alert), "data-at", "", 1);
   await checkIcons(context, places.source, places);
 
   /** @type {unknown} */
@@ -51,12 +51,13 @@ export async function checkIncident(context, incident, places) {
       const advice = await suggestion(engine, goal, line);
       report.error(places.of("goal", goal, line), advice || message);
     } else {
-      report.error(places.inAttribute(alert, "data-at", "", 1), message);
+      report.error(alertTime, message);
     }
   }
   for (const { change, choice, with: other, message } of warnings) {
     const chosen = findChoices(incident, places, [[change, choice], other]);
     if (chosen) report.warn(chosen.place, `${chosen.name}: ${message}`);
+    else report.warn(alertTime, message);
   }
   for (const fix of [...solutions.map((single) => [single]), ...solvingPairs]) {
     const chosen = findChoices(incident, places, fix);

@@ -22,7 +22,7 @@ wait 6s
 <pre slot="goal">
 expect acknowledged-count=25..99 # Orders are taken.
 expect --group cooks handled-count=25..99 # Orders are cooked.
-</pre>
+expect --group cooks max-latency=0s..1s # No order waits.</pre>
 <div slot="change"><b>Speed</b> <span slot="about">Orders cooked each second.</span>
 <span slot="choice">1/s</span>
 <span slot="choice" data-set="@cook --rate 10/s">10/s</span>
@@ -77,6 +77,7 @@ ciTest("check warns of two choices that cannot run together", () => {
 ciTest("check reports each mistake in an incident at its line", () => {
   const mistakes = [
     ['"4s"', '"soon"', /:2: .*soon/],
+    ['"4s"', '"1s"', /:2: warning: the incident opens before its symptom/],
     ['"lag"', '"lga"', /:2: .*lga/],
     ["data-charts", "data-chart", /:2: warning: an alert ignores "data-chart"/],
     ["<klog-playground", '<klog-playground data-max-changes="1"', /:1: warning: data-max-changes/],

@@ -13,7 +13,7 @@ type Place struct{ Change, Choice int }
 type Findings struct {
 	Solutions [][]Place // the choices that meet the goal alone, or else the pairs that do
 	Problems  []*Problem
-	Warnings  []*Problem // about two choices that cannot run together
+	Warnings  []*Problem // about an early alert, or two choices that cannot run together
 }
 
 // Check plays the incident unchanged, and with each choice alone. If none of those meets the goal,
@@ -33,6 +33,9 @@ func (in Incident) Check() Findings {
 		Problems: append(unchanged.goalProblems(), in.overlaps()...)}
 	if c.Problems != nil {
 		return c.Findings
+	}
+	if warning := unchanged.earlyAlert(); warning != nil {
+		c.Warnings = append(c.Warnings, warning)
 	}
 	for _, place := range in.places() {
 		c.play(place)
@@ -129,6 +132,7 @@ func (in Incident) try(choice Choice) (*trial, *Problem) {
 	if problem != nil {
 		return nil, problem
 	}
+	r.samplesGoals = choice.isEmpty() // for earlyAlert
 	if problem := r.Advance(max(r.alertMs, 1)); problem != nil {
 		return nil, problem
 	}

@@ -25,6 +25,8 @@ type Replay struct {
 	lengthMs int64
 	commands []*syntax.Command // those that have not ended
 	waitedMs int64             // of the first of them
+
+	samplesGoals bool // each goal keeps its points
 }
 
 // NewReplay returns a replay that has not begun. It builds the operator's story.
@@ -78,6 +80,8 @@ func (in Incident) prepare(choice Choice, options run.Options) (*Replay, *Proble
 		alertMs:  alertMs,
 		lengthMs: lengthMs(lines),
 		commands: commands,
+
+		samplesGoals: options.Story,
 	}, nil
 }
 
@@ -103,7 +107,7 @@ func (r *Replay) Advance(ms int64) *Problem {
 		if errs := r.Session.Errors; len(errs) > 0 {
 			return problemAt("script", c.Line, "%s", errs[0].Message)
 		}
-		if c.Name() != "config" && r.Session.Options().Story {
+		if c.Name() != "config" && r.samplesGoals {
 			for _, g := range r.goals {
 				g.sample(r.Session, r.words, r.IsDone())
 			}
