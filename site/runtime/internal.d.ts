@@ -129,6 +129,8 @@ export interface RecoveryBatch {
   last?: number | string;
   /** the base offset in the damaged file, if it differs */
   movedTo?: number | string;
+  /** by `klog verify`, which is asked only if recovery stops at an offset that is out of order */
+  isRejected?: true;
   state: "intact" | "moved" | "epoch" | "cut" | "torn" | "crc" | "length" | "magic" | "order"
     | "header";
 }

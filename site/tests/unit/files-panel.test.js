@@ -33,9 +33,16 @@ async function sentenceFor({ flips = [], cut, original = segment.bytes, later = 
 
 const later = "00000000000000000013.log";
 const torn = segment.bytes.subarray(0, 1300);
+const flipped = segment.bytes.with(1010, 1);
 const KEEPS_1004 = "Kafka's recovery would keep 1,004 bytes and drop 411.";
 const TWO_GO = "The 2 intact batches after it go too.";
 const OLDER = "Recovery checks only the last segment, so it would leave this one damaged.";
+const KEPT = "The broker keeps it, and drops the rest.";
+const KAFKA = "Kafka checks offsets differently.";
+const keeps = (kept, dropped) => `This page's broker would keep ${kept} bytes and drop ${dropped}.`;
+const raised = (from, to) =>
+  `The batch at offset ${from} is damaged: it claims offset ${to}, and no CRC covers that.`;
+const rejects = (offset) => `klog verify rejects only the batch at offset ${offset}.`;
 
 for (const [name, damage, expected] of [
   ["a flip in a value", { flips: [1104] },
@@ -46,15 +53,23 @@ for (const [name, damage, expected] of [
     + `wrong magic byte, so its format is unknown. ${TWO_GO}`],
   ["a flip in the leader epoch", { flips: [1019] }, "Kafka's recovery would keep all 1,415 bytes. "
     + "The CRC does not cover partitionLeaderEpoch, so a flip there goes unnoticed."],
-  ["a higher offset", { flips: [1010] }, "This broker would keep 1,141 bytes and drop "
-    + "274. The CRC does not cover baseOffset, so the batch at offset 10 moves to offset 266. The "
-    + "batch at offset 11 is out of order. The intact batch after it goes too. Kafka checks "
-    + "offsets differently."],
+  ["a higher offset", { flips: [1010] }, `${keeps("1,141", 274)} ${raised(10, 266)} ${KEPT} `
+    + `${rejects(10)} ${KAFKA}`],
+  ["a higher offset in the first batch", { flips: [7] }, `${keeps(213, "1,202")} ${raised(0, 1)} `
+    + `${KEPT} ${rejects(0)} ${KAFKA}`],
+  ["a higher offset and a wrong CRC", { flips: [7, 1104] }, `${keeps(213, "1,202")} `
+    + `${raised(0, 1)} ${KEPT} klog verify rejects 2 batches, the first at offset 0. ${KAFKA}`],
+  ["a higher offset in an older segment", { flips: [7], later },
+    `${OLDER} ${raised(0, 1)} ${rejects(0)}`],
+  ["a higher offset that the run left", { original: flipped }, `${keeps("1,141", 274)} The batch at `
+    + `offset 11 is out of order. The intact batch after it goes too. ${rejects(266)} ${KAFKA}`],
+  ["a lower offset", { flips: [1148] }, `${keeps("1,141", 274)} The batch at offset 11 now claims `
+    + "offset 10, which is not valid there. The intact batch after it goes too. "
+    + `${rejects(11)} ${KAFKA}`],
   ["a higher offset in the last batch", { flips: [1285] }, "Kafka's recovery would keep all 1,415 "
     + "bytes. The CRC does not cover baseOffset, so the batch at offset 12 moves to offset 13."],
-  ["an offset beyond 53 bits", { flips: [1278] }, "This broker would keep 1,278 bytes "
-    + "and drop 137. The batch at offset 12 now claims offset 72057594037927948, which is not "
-    + "valid there. Kafka checks offsets differently."],
+  ["an offset beyond 53 bits", { flips: [1278] }, `${keeps("1,278", 137)} The batch at offset 12 `
+    + `now claims offset 72057594037927948, which is not valid there. ${rejects(12)} ${KAFKA}`],
   ["a cut in a batch", { cut: 1200 }, "Kafka's recovery would keep 1,141 bytes and drop 59. "
     + "The batch at offset 11 is torn: the file ends before it does."],
   ["a cut between two batches", { cut: 1141 }, "Kafka's recovery would keep all 1,141 bytes. "

@@ -19,10 +19,19 @@ export function describeRecovery(t, recovery) {
   const bad = present.find(({ state }) => !PASSING.includes(state));
   const passed = bad ? present.slice(0, present.indexOf(bad)) : present;
   const dropped = kept < size ? present.slice(passed.length + 1) : [];
-  const reasons = [
+  // A batch whose offset has risen passes, and puts the undamaged one after it out of order.
+  const raised = bad?.state === "order" && bad.movedTo === undefined && lastMoved(passed);
+  const causes = raised ? [
+    t("files.why.raised", { place: nameOf(t, raised), offset: raised.movedTo }),
+    isChecked ? t("files.raised.kept") : "",
+  ] : [
     unnoticedFlips(t, passed),
     bad ? fault(t, bad) : removedOffsets(t, recovery),
     laterBatches(t, dropped),
+  ];
+  const reasons = [
+    ...causes,
+    rejectedBatches(t, present),
     isChecked && bad?.state === "order" ? t("files.kafka-differs") : "",
   ].filter(Boolean);
   const isDamaged = reasons.length > 0;
@@ -53,12 +62,17 @@ const nameOf = (t, { first, pos }) =>
   first === undefined ? t("files.at-byte", { pos }) : t("files.at-offset", { offset: first });
 
 /**
+ * The last moved batch decides which offsets may follow.
+ * @param {RecoveryBatch[]} passed
+ */
+const lastMoved = (passed) => passed.findLast(({ state }) => state === "moved");
+
+/**
  * @param {Translate} t
  * @param {RecoveryBatch[]} passed
  */
 function unnoticedFlips(t, passed) {
-  // The last one decides which offsets may follow.
-  const moved = passed.filter(({ state }) => state === "moved").at(-1);
+  const moved = lastMoved(passed);
   if (moved) return t("files.why.moved", { place: nameOf(t, moved), offset: moved.movedTo });
   return passed.some(({ state }) => state === "epoch") ? t("files.why.epoch") : "";
 }
@@ -97,4 +111,16 @@ function laterBatches(t, later) {
   if (later.length === 0) return "";
   if (count < later.length) return t("files.later.all");
   return t(count === 1 ? "files.later.one" : "files.later.many", { count });
+}
+
+/**
+ * Says what klog verify rejects, where it may blame another batch than recovery does.
+ * @param {Translate} t
+ * @param {RecoveryBatch[]} batches
+ */
+function rejectedBatches(t, batches) {
+  const [first, ...others] = batches.filter(({ isRejected }) => isRejected);
+  if (!first) return "";
+  return t(others.length === 0 ? "files.rejected.one" : "files.rejected.many",
+    { place: nameOf(t, first), count: others.length + 1 });
 }

@@ -106,13 +106,16 @@ func (b Batch) differs(from, to int) bool {
 
 func (b Batch) isMoved() bool { return b.differs(batch.PosBaseOffset, batch.PosLength) }
 
-func (b Batch) json() []byte {
+func (b Batch) json(isRejected bool) []byte {
 	members := []any{"pos", b.Pos, "size", b.Size, "state", string(b.State)}
 	if _, err := batch.StoredSize(b.original, b.Size); err == nil {
 		members = append(members, "first", b.original.BaseOffset(), "last", b.original.LastOffset())
 	}
 	if b.isMoved() {
 		members = append(members, "movedTo", b.damaged.BaseOffset())
+	}
+	if isRejected {
+		members = append(members, "isRejected", true)
 	}
 	return cli.AppendObject(nil, members...)
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"slices"
 
 	"kaenlog/engine/segment"
 	"kaenlog/engine/tool/cli"
@@ -26,12 +27,16 @@ type Outcome struct {
 	Kept      int64 // the size after it
 	IsChecked bool  // false for an older segment, which recovery does not read
 	Batches   []Batch
+
+	// Rejected has the positions of the batches that klog verify rejects. It is set only if recovery
+	// stops at an offset that is out of order, because only then may the two blame different batches.
+	Rejected []int64
 }
 
 // Recover recovers a copy of the damaged segment by Kafka's rule, as a demo or a scenario does.
 //
 // Errors: a name that is not a segment's; a damaged file that is longer than the original; those of
-// segment.Log.TruncateTail.
+// segment.Log.TruncateTail and inspect.Walk.
 func Recover(s Segment) (Outcome, error) {
 	base, ok := segment.ParseFileName(s.Name, segment.LogSuffix)
 	if !ok {
@@ -46,11 +51,15 @@ func Recover(s Segment) (Outcome, error) {
 	if err == nil && last > base {
 		_, kept, err = recoverCopy(s.Damaged, base, last)
 	}
+	var rejected []int64
+	if err == nil && errors.Is(report.Reason, segment.ErrOffsetOrder) {
+		rejected, err = verifyCopy(s.Damaged, base)
+	}
 	if err != nil {
 		return Outcome{}, err
 	}
 	return Outcome{Size: int64(len(s.Damaged)), Kept: kept, IsChecked: last <= base,
-		Batches: s.batches(report)}, nil
+		Batches: s.batches(report), Rejected: rejected}, nil
 }
 
 // lastBase returns the highest base offset among the run's segments in the same directory.
@@ -111,7 +120,7 @@ func JSON(s Segment, from, to int64) ([]byte, error) {
 	}
 	var batches, fields [][]byte
 	for _, b := range outcome.Batches {
-		batches = append(batches, b.json())
+		batches = append(batches, b.json(slices.Contains(outcome.Rejected, b.Pos)))
 		if b.Pos < to && b.Pos+b.Size > from {
 			fields = append(fields, fieldsJSON(b.original, b.Pos, from, to)...)
 		}

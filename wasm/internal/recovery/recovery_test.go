@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
@@ -52,6 +53,18 @@ func TestNamesWhatTheDamageDidToEachBatch(t *testing.T) {
 		if got.Kept != c.kept || states(got, 1004) != c.states || !got.IsChecked {
 			t.Errorf("%s: keeps %d with %q, want %d with %q",
 				c.name, got.Kept, states(got, 1004), c.kept, c.states)
+		}
+	}
+}
+
+func TestVerifyRejectsTheBatchWhoseOffsetWasFlipped(t *testing.T) {
+	s := produceSegment(t)
+	for _, b := range must(Recover(s)).Batches {
+		for pos := b.Pos; pos < b.Pos+batch.PosLength; pos++ {
+			got := must(Recover(damage{flips: []int{int(pos)}}.apply(s)))
+			if got.Kept < got.Size && !slices.Equal(got.Rejected, []int64{b.Pos}) {
+				t.Errorf("after a flip of byte %d it rejects %v, want %d", pos, got.Rejected, b.Pos)
+			}
 		}
 	}
 }
@@ -128,7 +141,7 @@ func TestJSONHasTheOffsetsAndTheFieldsOfTheOriginal(t *testing.T) {
 	}
 	must(0, json.Unmarshal(must(JSON(s, 1003, 1013)), &got))
 	const batch = `{"pos":1004,"size":137,"state":"order","first":10,"last":10,` +
-		`"movedTo":"72057594037927946"}`
+		`"movedTo":"72057594037927946","isRejected":true}`
 	const fields = `[{"name":"headersCount","pos":1003,"size":1,"value":"0"},` +
 		`{"name":"baseOffset","pos":1004,"size":8,"value":"10"},` +
 		`{"name":"length","pos":1012,"size":4,"value":"125"}]`
