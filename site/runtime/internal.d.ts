@@ -234,6 +234,8 @@ export interface Control {
   isKafkaOnly?: true;
   /** a lesson that lists its command, and no controls, gets it */
   isBasic?: true;
+  /** such a lesson gets this button too, while that menu has several items */
+  impliedBy?: "batch" | "broker";
   isOnStage?: true;
   isOnCluster?: true;
   isUnderTransactions?: true;

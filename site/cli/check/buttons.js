@@ -1,6 +1,6 @@
 // Solves an exercise as a reader without the script editor must: by the engine's button edits.
 // A press takes the place of some lines of the solution if the rest of it still meets the goal.
-// The search does not try every sequence of presses, so if it gives up, that is only a note.
+// The search cannot try every sequence of presses, so an exercise passes only if it finds one.
 
 import { callOutline, callPlay, callPlayground } from "../../runtime/calls.js";
 import {
@@ -9,7 +9,7 @@ import {
 import { Recording } from "../../ui/player/recording.js";
 import { namesIn } from "../../ui/source/lesson.js";
 import { lineAt } from "../read/page.js";
-import { pressesOf, takesText } from "./presses.js";
+import { pressesOf } from "./presses.js";
 
 /** @import { PlaygroundAnswer, PlaygroundEdit } from "../../runtime/internal.js" */
 /** @import { Source } from "../../ui/source/source.js" */
@@ -28,7 +28,7 @@ const writtenBy = (control) =>
 
 /** @type {(context: Context, source: Source, places: Places) => Promise<void>} */
 export async function checkButtons({ engine, report }, source, places) {
-  const { goal, solution, start, commands, views, steps } = source;
+  const { goal, solution, commands, views } = source;
   if (!goal || !solution || views.includes("script")) return;
   const canFlip = views.some((view) => view === "bytes" || view === "batch") &&
     (!commands || namesIn(commands).includes("flip"));
@@ -40,7 +40,7 @@ export async function checkButtons({ engine, report }, source, places) {
   const solver = new Solver(engine, source);
   await solver.readSolution();
   const { all: controls, shown } = await solver.controls();
-  const { best, isExhausted } = await solver.search(controls);
+  const best = await solver.search(controls);
   const stuck = solver.lines[best.done];
   if (!stuck || best.answer.goal?.holds) return;
 
@@ -56,15 +56,8 @@ export async function checkButtons({ engine, report }, source, places) {
     advice = `add cluster to views${listing}, or script to views`;
   }
   const words = stuck.text === stuck.command ? stuck.text : `\`${stuck.text}\``;
-  const message = `the solution uses ${words}, which readers cannot enter: ${advice}`;
-
-  // The search neither flips bytes nor branches in the middle of a guided step.
-  const isProved = isExhausted && !canFlip && steps.length === 0 && !controls.some(takesText);
-  const ofStart = await callOutline(engine, start);
-  const written = [...ofStart.commands, ...controls.flatMap(writtenBy)];
-  const place = places.of("solution", solution, stuck.line);
-  if (isProved || !written.includes(stuck.command)) report.warn(place, message);
-  else report.note(place, `${message}. No other way was found, but not every one was tried`);
+  report.warn(places.of("solution", solution, stuck.line),
+    `the solution uses ${words}, which readers cannot enter: ${advice}`);
 }
 
 class Solver {
@@ -203,7 +196,7 @@ class Solver {
         queue.unshift(begin(found));
       } else if (found) queue.push(begin(found));
     }
-    return { best, isExhausted: queue.length === 0 };
+    return best;
   }
 
   /**

@@ -66,10 +66,3 @@ export function pressesOf({ controls, views }, { controls: { states, on, setting
   return controls.flatMap((control) =>
     editsOf(control).map((edit) => /** @type {[string, PlaygroundEdit]} */ ([control, edit])));
 }
-
-/**
- * Reports whether a control takes text or time, so that nobody can try all that it writes.
- * @param {string} name
- */
-export const takesText = (name) => ["record", "records", "run"].includes(name) ||
-  controlOf(name).fields.some((field) => field !== "batch" && choicesOf(field).length === 0);

@@ -88,6 +88,16 @@ test("an author's exercise has feedback, a check and help @ci", async ({ page, s
     await expect(play.status).toHaveText(play.t("play.solved"));
     await expect(help).toContainText("A retry looks new.");
   });
+
+  await test.step("an older batch gets a button once a newer one is sent", async () => {
+    const play = await openLesson({ page, site }, `<klog-playground id="older" views="picture"
+      loading="eager" setup="send tea" commands="send resend" goal="expect log=tea,rice,tea">
+      </klog-playground>`);
+    await expect(play.status).toHaveText(pattern("en", "play.your-move"));
+    await expect(play.button("play.retry-any")).toHaveCount(0);
+    await play.press("send", "retry-any");
+    await expect(play.status).toHaveText(play.t("play.solved"));
+  });
 });
 
 test("a course exercise has hints, a verdict and a next lesson @ci", async ({ page, site }) => {

@@ -108,3 +108,15 @@ test("commands bring a menu only while it has a choice", () => {
   consumers.push({ name: "bob", ready: [] });
   assert.deepEqual(chosen(), ["ann", ""]);
 });
+
+test("commands bring a button for an older batch once there is one", () => {
+  const actions = actionsOf("retry");
+  const { state, source, presses } = actions;
+  source.menus = ["retry-any"];
+  const batches = [{ batch: 1, firstSeq: -1 }];
+  Object.assign(state, { ready: ["retry", "retry-any"], batches });
+  assert.equal(all(actions.view(), "button").length, 1);
+  batches.push({ batch: 2, firstSeq: -1 });
+  all(actions.view(), "button")[1].props.onclick();
+  assert.deepEqual(presses.map(({ name, batch }) => [name, batch]), [["retry-any", "1"]]);
+});

@@ -35,6 +35,10 @@ const HANDOVER = [
     "poll --from ann\nprocess --from ann",
   "poll process commit leave rebalance", "--group g members=bob lag=0 processed=b,a --any-order",
   "commit --from ann\nleave ann\nrebalance\npoll --from bob\nprocess --from bob\ncommit"];
+const OLDER_BATCH = ["send tea --drop ack\nsend rice", "send resend",
+  "log=tea,rice,tea duplicated=tea", "resend 1"];
+const ONE_FOLLOWER = ["config replicas=3\nsend a --acks 1", "send replicate",
+  "--on C log=a\nexpect --on B log-end=0", "replicate C"];
 const WRONG = tag({ script: "sned" });
 
 ciTest("an exercise passes if its buttons solve it, by the solution's lines or by others", () => {
@@ -47,6 +51,9 @@ ciTest("an exercise passes if its buttons solve it, by the solution's lines or b
     "broker.html": [exercise("config replicas=3", "elect", "leader=C", "elect C",
       { views: "transcript" })],
     "batch.html": [exercise("", "send", 'log=a,"b c",ชา,a,e,f', 'send a "b c" k=ชา a e f')],
+    "older.html": [exercise(...OLDER_BATCH)],
+    "own.html": [exercise("", "send resend", "log=a,b,a duplicated=a", "send a\nsend b\nresend 1")],
+    "follower.html": [exercise(...ONE_FOLLOWER)],
     "wait.html": [exercise(GROUP, "freeze wait", "members=bob", "freeze ann\nwait 46s")],
     "other.html": [exercise("send a\nconsumer c\npoll\nprocess", "seek consumer poll process",
       "repeated=1", "seek 0\npoll 1\nprocess 1", { controls: "consumer poll process" })],
@@ -69,7 +76,13 @@ ciTest("check names the line that no button writes, and what to add", () => {
     "count.html": [exercise("send a b\nconsumer c", "poll", "position=1", "poll 1"),
       /warning: .*`poll 1`.*: no control writes it, so add script to views/],
     "endless.html": [exercise("", "send", "error=LOST", "send a --drop request"),
-      /note: .* drop-request".* not every one was tried/],
+      /warning: .*`send a --drop request`.* drop-request"/],
+    "batch.html": [exercise(...OLDER_BATCH, { controls: "record send retry" }),
+      /warning: .*`resend 1`.*: add retry-any to controls/],
+    "follower.html": [exercise(...ONE_FOLLOWER, { controls: "record send replicate" }),
+      /warning: .*`replicate C`.*: add replicate-one and broker to controls/],
+    "typed.html": [exercise("send a b", "send fetch", "values=b", "fetch 1"),
+      /warning: .*`fetch 1`.* fetch-from"/],
   });
 });
 

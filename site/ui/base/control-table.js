@@ -56,15 +56,17 @@ export function menusFor(controls) {
 }
 
 /**
- * Reports whether one of those menus has several items, or the mode has a settings panel.
+ * Reports whether a menu has several items, or the mode has a settings panel.
  * @param {ControlState | undefined} state
- * @param {string} menu
+ * @param {string} control a menu, or a button that is implied by one
  */
-export function hasChoice(state, menu) {
+export function hasChoice(state, control) {
   if (!state) return false;
-  if (menu === "settings") return state.isKafka;
-  const { brokers, consumers, producers, topics } = state;
-  const items = { broker: brokers, member: consumers, producer: producers, topic: topics }[menu];
+  if (control === "settings") return state.isKafka;
+  const menu = controlOf(control).impliedBy ?? control;
+  const { batches, brokers, consumers, producers, topics } = state;
+  const items = { batch: batches, broker: brokers, member: consumers, producer: producers,
+    topic: topics }[menu];
   return items !== undefined && items.length > 1;
 }
 

@@ -63,7 +63,8 @@ export class ActionBar {
     const featured = this.actions.featured.filter((name) => this.has(name));
     // Until the engine has said, a lesson with the cluster view may well be in Kafka mode.
     const mayBeKafka = this.state ? this.state.isKafka : Boolean(cluster());
-    return [...new Set([...featured, ...source.controls])].filter((name) =>
+    const implied = source.menus.filter((name) => this.has(name));
+    return [...new Set([...featured, ...source.controls, ...implied])].filter((name) =>
       controlOf(name).kind === "button" && name !== "send" && !cluster()?.draws(name)
       && !(this.state?.isKafka === false && controlOf(name).isKafkaOnly)
       && !(mayBeKafka && givesWayToSettings(name, source.menus))

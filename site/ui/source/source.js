@@ -3,7 +3,7 @@
 import { klogError } from "../../runtime/error.js";
 import { fetchFile } from "../../runtime/fetch-file.js";
 import { absolute } from "../base/attributes.js";
-import { controlNames, controlOf, menusFor } from "../base/control-table.js";
+import { commandsOf, controlNames, controlOf, menusFor } from "../base/control-table.js";
 import { shorten, translator } from "../base/i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
@@ -41,12 +41,16 @@ const controlsFor = (commands) => [...new Set(namesIn(commands))]
   .flatMap(basicControlsOf).concat("play", "undo", "reset").join(" ");
 
 /**
- * Returns the menus of such a lesson. The settings panel counts as one.
+ * Returns the menus of such a lesson. The settings panel counts as one, and so does a button that
+ * only acts on a menu's choice.
  * @type {(commands: string, controls: string[]) => string[]}
  */
 function impliedMenus(commands, controls) {
-  const hasSettings = namesIn(commands).some((name) => controlOf("settings").serves.includes(name));
-  return [...menusFor(controls), ...hasSettings ? ["settings"] : []];
+  const isAllowed = (/** @type {string} */ command) => namesIn(commands).includes(command);
+  const buttons = controlNames()
+    .filter((name) => controlOf(name).impliedBy && commandsOf(name).every(isAllowed));
+  const hasSettings = controlOf("settings").serves.some(isAllowed);
+  return [...menusFor([...controls, ...buttons]), ...buttons, ...hasSettings ? ["settings"] : []];
 }
 
 /**

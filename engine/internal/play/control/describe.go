@@ -40,6 +40,7 @@ func (c *control) describe(kind string) jsonenc.Object {
 	row.addList("fields", c.fields, " ")
 	row.addText("actor", c.actor)
 	row.addList("inputs", c.inputs, " ")
+	row.addText("impliedBy", c.impliedBy)
 	row.addFlag("isKafkaOnly", c.isKafkaOnly)
 	row.addFlag("isBasic", c.isBasic)
 	row.addFlag("isOnStage", c.places&onStage != 0)

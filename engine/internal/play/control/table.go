@@ -16,6 +16,7 @@ type control struct {
 	serves        string // commands that the control helps to write, but does not depend on
 	isKafkaOnly   bool   // step mode does not offer the control
 	isBasic       bool   // a lesson that lists its command, and no controls, gets this control
+	impliedBy     string // such a lesson gets this button too, while that menu has several items
 	trace         trace  // what a script that uses the control contains, besides its commands
 
 	icon   string // the name of a button's glyph in site/ui/stage
