@@ -13,6 +13,7 @@ import { availableHeight, onShown } from "./host-page.js";
 import { updateClicker } from "./keys.js";
 import { repairContent } from "./markdown-repair.js";
 import { Moves } from "./moves.js";
+import { protectScripts } from "./no-translate.js";
 import { Preloader } from "../load/preloader.js";
 import { getSession, setup } from "../load/session.js";
 import { Shadow } from "./shadow.js";
@@ -105,6 +106,7 @@ export class Component {
   connect() {
     const { host, kind } = this;
     repairContent(host);
+    if (!kind.isDemo) protectScripts(host);
     this.poster.read(host);
     this.label = kind.label(host);
     const lang = languageOf(host);

@@ -12,6 +12,7 @@ import { languageOf, translator } from "../../ui/base/i18n.js";
 import { barView } from "../../ui/quote/bar.js";
 import { emit, emitError } from "./events.js";
 import { marginAbove, whenIn } from "./host-page.js";
+import { protectBlock } from "./no-translate.js";
 import { QuoteSession } from "../load/quote-session.js";
 import { getSession, setup } from "../load/session.js";
 import { Shadow } from "./shadow.js";
@@ -63,6 +64,8 @@ export class QuoteComponent {
     this.isAnnounced = true;
     /** @type {IntersectionObserver | null} of loading="lazy" */
     this.observer = null;
+    /** @type {MutationObserver | null} keeps a translator away from the block */
+    this.blockObserver = null;
     /** in pixels; the bar moves up by this, so that it stands with its block */
     this.marginAbove = 0;
     this.isDirty = false;
@@ -99,6 +102,8 @@ export class QuoteComponent {
       Object.assign(this, { lang, session, quote: null, views: null, engine: null });
     }
     session.join(this);
+    this.blockObserver?.disconnect();
+    this.blockObserver = protectBlock(host);
     this.observer?.disconnect();
     if (host.loading === "eager") this.preload();
     if (host.loading === "lazy") this.observer = whenIn(host, "near", () => this.preload());
@@ -110,6 +115,7 @@ export class QuoteComponent {
   disconnect() {
     this.reset();
     this.observer?.disconnect();
+    this.blockObserver?.disconnect();
     this.session?.leave(this);
   }
 

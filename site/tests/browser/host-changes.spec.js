@@ -8,6 +8,7 @@ import { identical } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
 import { openLesson } from "../support/playground.js";
 import { edited } from "../support/server.js";
+import { translatePage } from "../support/translator.js";
 
 const exercise = (setup = "send tea --drop ack") => `<klog-playground id="duplicate"
   loading="eager" commands="resend"><pre slot="setup">\n  ${setup}\n  </pre>
@@ -47,6 +48,20 @@ test("saved work stays with its exercise when the host changes the page @ci", as
     await page.goto(`${site.url}lesson/index.html?id=2`);
     await expect(status).toHaveText(pattern("en", "play.your-move"));
     await expect(page.getByText(t("play.earlier-or-other"))).toBeVisible();
+  });
+
+  await test.step("a browser's translator changes the task, and no script", async () => {
+    const play = await openLesson({ page, site }, `<klog-playground loading="eager">
+      <p slot="task">Twice</p><pre slot="setup">producer till</pre><pre>send tea --drop ack</pre>
+      <div slot="goal">expect log=tea,tea</div></klog-playground>`);
+    await translatePage(page);
+    await expect(play.element.locator("[part=task]")).toHaveText("Twiceo");
+    await play.press("retry");
+    await expect(play.status).toHaveText(t("play.solved"));
+
+    const bare = await openLesson({ page, site }, "<klog-playground>send rice</klog-playground>");
+    await translatePage(page);
+    await expect(bare.element).toHaveJSProperty("textContent", "send rice");
   });
 });
 

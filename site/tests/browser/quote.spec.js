@@ -9,6 +9,7 @@ import { pattern, text } from "../support/messages.js";
 import { policyIn } from "../support/policy.js";
 import { downloads, quoteOn, statesOn } from "../support/quote.js";
 import { missing } from "../support/server.js";
+import { translatePage } from "../support/translator.js";
 
 const STRICTEST = policyIn("site/content/en/authors.md");
 const DEDUP = String(golden("07-idem.txt"));
@@ -125,6 +126,19 @@ test("a demo's quote follows changes, and has Watch and Files @ci", async ({
   });
 
   expect(seen).toEqual([]);
+
+  await test.step("a browser's translator changes the prose, and no block", async () => {
+    const pre = `<pre>${RESEND}</pre>`;
+    const tag = `<klog-quote run="${COMMAND}"></klog-quote>`;
+    await write({ tags: `<p id="prose">Before</p>${pre}${tag}${pre}<p>${tag}</p>
+      <div>${pre}<span class="copybtn">Copy</span></div>${tag}<pre id="hydrated"></pre>${tag}` });
+    await expect(quoteOn(page, 3).run).toBeVisible();
+    await page.locator("#hydrated").evaluate((old, html) => void (old.outerHTML = html), pre);
+    await translatePage(page);
+    await expect(page.locator("#prose")).toHaveText("Beforeo");
+    await quoteOn(page).run.click();
+    await expect.poll(() => statesOn(page)).toEqual(["same", "same", "same", "same"]);
+  });
 });
 
 test("an author's mistake is an error, and nothing falls back to a default", async ({
