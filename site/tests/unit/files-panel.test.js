@@ -37,11 +37,11 @@ const flipped = segment.bytes.with(1010, 1);
 const KEEPS_1004 = "Kafka's recovery would keep 1,004 bytes and drop 411.";
 const TWO_GO = "The 2 intact batches after it go too.";
 const OLDER = "Recovery checks only the last segment, so it would leave this one damaged.";
-const KEPT = "The broker keeps it, and drops the rest.";
+const KEPT = "No CRC covers that, so the broker keeps it.";
 const KAFKA = "Kafka checks offsets differently.";
 const keeps = (kept, dropped) => `This page's broker would keep ${kept} bytes and drop ${dropped}.`;
 const raised = (from, to) =>
-  `The batch at offset ${from} is damaged: it claims offset ${to}, and no CRC covers that.`;
+  `The batch at offset ${from} is damaged: it claims offset ${to}.`;
 const rejects = (offset) => `klog verify rejects only the batch at offset ${offset}.`;
 
 for (const [name, damage, expected] of [
