@@ -127,6 +127,7 @@ test("the page for authors says the same of policies in both languages, and its 
     expect(policyIn("site/content/th/authors.md")).toBe(strictest);
     const { "worker-src": worker, ...needs } = needsOf("own");
     expect(worker).toBe("'self'"); // which script-src has anyway
+    needs["trusted-types"] += " kaen-log-offline"; // see recipe-ways.spec.js
     for (const [name, sources] of Object.entries(needs)) {
       expect((directivesOf(strictest).get(name) ?? []).join(" "), name).toBe(sources);
     }

@@ -206,6 +206,27 @@ test.describe("mdBook @generator", () => {
   });
 });
 
+/**
+ * Scrolls a guided lesson under the theme's header, in windows that have each of its heights.
+ * @param {import("@playwright/test").Page} page
+ * @param {string} url
+ */
+async function expectHeaderClearsStage(page, url) {
+  for (const width of [390, 1000, 1400]) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.goto(url);
+    const stage = page.locator("klog-playground .player-box");
+    await expect(stage).toBeVisible();
+    await expect.poll(() => stage.evaluate((box) => {
+      const { host } = /** @type {ShadowRoot} */ (box.getRootNode());
+      host.parentElement.style.paddingBottom = "100vh"; // the rest of a chapter
+      scrollBy({ top: host.getBoundingClientRect().top, behavior: "instant" });
+      const { left, right, top } = box.getBoundingClientRect();
+      return document.elementFromPoint((left + right) / 2, top + 2)?.localName;
+    }), `the top of the stage at ${width} px`).toBe("klog-playground");
+  }
+}
+
 test.describe("larger generators from npm @generator", () => {
   test.skip(!isExhaustive, "they take 500 MB and minutes to install: make browsers has them");
 
@@ -225,6 +246,7 @@ test.describe("larger generators from npm @generator", () => {
     await elementOn(page).run.click();
     await expect(elementOn(page).status).toHaveText(OWN);
     expect(seen).toEqual([]);
+    await expectHeaderClearsStage(page, `${author.origin}/course/steps/`);
   });
 
   test("VitePress", async ({ page, author }) => {
@@ -236,6 +258,7 @@ test.describe("larger generators from npm @generator", () => {
     await play.script.fill("send tea\ncrash\n");
     await expect(play.status).toHaveText(play.t("play.solved"));
     expect(seen).toEqual([]);
+    await expectHeaderClearsStage(page, `${author.origin}/course/`);
   });
 
   test("Docusaurus, and its pages that are put in without loading one",
@@ -260,5 +283,6 @@ test.describe("larger generators from npm @generator", () => {
       expect(author.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);
       await expect.poll(() => page.workers()).toHaveLength(1);
       expect(seen).toEqual([]);
+      await expectHeaderClearsStage(page, `${author.origin}/course/steps/`);
     });
 });

@@ -17,7 +17,7 @@ const SAVE_AS = /\bsave\b.*?(?:as|เป็น) `([^`]+)`/i;
 const COMMANDS = /^(npm|npx|mdbook) /;
 
 /** @type {(lang: string, id: string) => string} */
-const sectionOf = (lang, id) =>
+export const sectionOf = (lang, id) =>
   readDoc(`site/content/${lang}/authors.md`).split(`{#${id}}`)[1].split(/\n##+ /)[0];
 
 /** @type {(text: string) => string[]} */
@@ -57,6 +57,15 @@ export function rowOf(lang, name) {
   const row = sectionOf(lang, "generators").split(`\n| ${name} |`)[1].split("\n")[0];
   const [dir, script] = codeSpansOf(row);
   return { dir, script };
+}
+
+/**
+ * Returns the folders that the recipe for offline use names for a generator.
+ * @param {string} name
+ */
+export function offlineFolders(name) {
+  const [assets, built] = codeSpansOf(sectionOf("en", "offline").split(`\n| ${name} |`)[1]);
+  return { assets, built };
 }
 
 /**

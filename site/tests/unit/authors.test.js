@@ -45,7 +45,7 @@ for (const lang of ["th", "en"]) {
   test(`the generators' recipes are those of the examples that are built (${lang})`, () => {
     const scriptIn = (id) => blocksOf(lang, id).find((it) => it.text.includes("klog-demo.js")).text;
     for (const [name, script] of [
-      ["Docusaurus", rowOf(lang, "Docusaurus").script],
+      ["Docusaurus", /scripts: .*/.exec(scriptIn("docusaurus"))[0]],
       ["Eleventy", rowOf(lang, "Eleventy").script],
       ["Hugo", scriptIn("hugo")],
       ["mdBook", scriptIn("mdbook")],
@@ -54,6 +54,23 @@ for (const lang of ["th", "en"]) {
       assert.ok(example.includes(`kaen-log copy ${rowOf(lang, name).dir}`), name);
       assert.ok(example.includes(script), name);
     }
+  });
+
+  test(`the recipes keep a fixed header off the stage as the examples do (${lang})`, () => {
+    const rulesIn = (code) => code.match(/^.*--klog-sticky-top.*$/gm);
+    for (const name of ["docusaurus", "starlight", "vitepress"]) {
+      const example = [...filesOf(join(examples, name)).values()].join("\n");
+      assert.ok(rulesIn(section(name)), name);
+      assert.deepEqual(rulesIn(section(name)), rulesIn(example), name);
+    }
+  });
+
+  test(`the recipe for offline use is the one that is tested, but for comments (${lang})`, () => {
+    const codeIn = (guide) => blocksOf(guide, "offline")
+      .map(({ text: code, file }) => [file, code.replace(/^ *\/\/.*\n/gm, "")]);
+    assert.deepEqual(codeIn(lang).map(([file]) => file),
+      ["offline.js", "workbox-config.cjs", undefined]);
+    assert.deepEqual(codeIn(lang), codeIn("en"));
   });
 
   ciTest(`the quick start fills in its empty quotes, as it shows (${lang})`, async () => {

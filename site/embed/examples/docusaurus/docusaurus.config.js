@@ -10,5 +10,6 @@ export default {
     blog: false,
     pages: false,
     sitemap: false,
+    theme: { customCss: "./src/css/custom.css" },
   }]],
 };

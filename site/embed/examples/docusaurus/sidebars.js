@@ -1,1 +1,1 @@
-export default { lessons: ["index", "lost", "torn"] };
+export default { lessons: ["index", "lost", "torn", "steps"] };

@@ -1,3 +1,4 @@
 import "kaen-log/element";
+import "./klog.css";
 
 export { default } from "vitepress/theme";
