@@ -48,7 +48,8 @@ wait 12s
 	"lesson": "lesson",
 	"goals": [
 		{"expect": "expect acknowledged-count=44..99", "label": "Take orders."},
-		{"expect": "expect --group cooks handled-count=44..99", "label": "Cook them."}
+		{"expect": "expect --group cooks handled-count=44..99", "label": "Cook them."},
+		{"expect": "expect --group cooks max-latency=0s..5s", "label": "Be quick."}
 	],
 	"changes": [{"name": "speed", "current": "slow"}],
 	"kafka": {"fixes": ["speed=fast"]}

@@ -220,7 +220,7 @@ async function expectHeaderClearsStage(page, url) {
     await expect.poll(() => stage.evaluate((box) => {
       const { host } = /** @type {ShadowRoot} */ (box.getRootNode());
       host.parentElement.style.paddingBottom = "100vh"; // the rest of a chapter
-      scrollBy({ top: host.getBoundingClientRect().top, behavior: "instant" });
+      window.scrollBy({ top: host.getBoundingClientRect().top, behavior: "instant" });
       const { left, right, top } = box.getBoundingClientRect();
       return document.elementFromPoint((left + right) / 2, top + 2)?.localName;
     }), `the top of the stage at ${width} px`).toBe("klog-playground");

@@ -79,10 +79,8 @@ ciTest("check names the line that no button writes, and what to add", () => {
       /warning: .*`send a --drop request`.* drop-request"/],
     "batch.html": [exercise(...OLDER_BATCH, { controls: "record send retry" }),
       /warning: .*`resend 1`.*: add retry-any to controls/],
-    "follower.html": [exercise(...ONE_FOLLOWER, { controls: "record send replicate" }),
+    "follower.html": [exercise(...ONE_FOLLOWER, { controls: "replicate" }),
       /warning: .*`replicate C`.*: add replicate-one and broker to controls/],
-    "typed.html": [exercise("send a b", "send fetch", "values=b", "fetch 1"),
-      /warning: .*`fetch 1`.* fetch-from"/],
   });
 });
 

@@ -61,8 +61,8 @@ for (const [name, damage, expected] of [
     + `${raised(0, 1)} ${KEPT} klog verify rejects 2 batches, the first at offset 0. ${KAFKA}`],
   ["a higher offset in an older segment", { flips: [7], later },
     `${OLDER} ${raised(0, 1)} ${rejects(0)}`],
-  ["a higher offset that the run left", { original: flipped }, `${keeps("1,141", 274)} The batch at `
-    + `offset 11 is out of order. The intact batch after it goes too. ${rejects(266)} ${KAFKA}`],
+  ["a higher offset that the run left", { original: flipped }, `${keeps("1,141", 274)} The batch `
+    + `at offset 11 is out of order. The intact batch after it goes too. ${rejects(266)} ${KAFKA}`],
   ["a lower offset", { flips: [1148] }, `${keeps("1,141", 274)} The batch at offset 11 now claims `
     + "offset 10, which is not valid there. The intact batch after it goes too. "
     + `${rejects(11)} ${KAFKA}`],

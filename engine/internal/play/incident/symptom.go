@@ -29,8 +29,8 @@ func (t *trial) earlyAlert() *Problem {
 		"script ends. Add one that the symptom breaks, such as expect max-latency=0s..5s")
 }
 
-// isBrokenAt reports whether the goal is missed at a moment, or has fallen below a limit that it had
-// reached. A number that has still to rise is no symptom.
+// isBrokenAt reports whether the goal is missed at a moment, or has fallen below a limit that it
+// had reached. A number that has still to rise is no symptom.
 func (g *goal) isBrokenAt(timeMs int64) bool {
 	state, wasMet := open, false
 	for _, p := range g.points {

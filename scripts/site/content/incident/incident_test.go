@@ -19,7 +19,8 @@ func smallRepo(old, new string) fstest.MapFS {
 		"late.klog": "config mode=kafka\nconsumer cook --rate 1/s # @cook\nload 2/s\nwait 10s\n",
 		"late.json": `{"alert": "5s", "charts": "lag", "difficulty": 1, "minutes": 5,
 			"goals": [{"expect": "expect acknowledged-count=20", "label": "Taken"},
-				{"expect": "expect handled-count=15..20", "label": "Cooked"}],
+				{"expect": "expect handled-count=15..20", "label": "Cooked"},
+				{"expect": "expect max-latency=0s..2s", "label": "In time"}],
 			"changes": [{"name": "speed", "current": "1"}]}`,
 	} {
 		repo[Dir+"/"+name] = &fstest.MapFile{Data: []byte(strings.ReplaceAll(text, old, new))}
