@@ -129,6 +129,8 @@ export interface RecoveryBatch {
   last?: number | string;
   /** the base offset in the damaged file, if it differs */
   movedTo?: number | string;
+  /** by `klog verify`, which is asked only if recovery stops at an offset that is out of order */
+  isRejected?: true;
   state: "intact" | "moved" | "epoch" | "cut" | "torn" | "crc" | "length" | "magic" | "order"
     | "header";
 }
@@ -232,6 +234,8 @@ export interface Control {
   isKafkaOnly?: true;
   /** a lesson that lists its command, and no controls, gets it */
   isBasic?: true;
+  /** such a lesson gets this button too, while that menu has several items */
+  impliedBy?: "batch" | "broker";
   isOnStage?: true;
   isOnCluster?: true;
   isUnderTransactions?: true;
