@@ -46,11 +46,7 @@ export class Link {
   open() {
     const { t, context, source, session, ownScript } = this.#parts;
     const linked = this.#script;
-    if (linked === undefined) {
-      this.#problem = "";
-      if (this.#hidesOwn) this.#showOwn(ownScript());
-      return context.update();
-    }
+    if (linked === undefined) return this.#leave();
     if (!context.course) requestAnimationFrame(() => context.host.scrollIntoView());
     context.update();
     if (linked === null || exceedsScriptLimits(linked)) {
@@ -85,6 +81,15 @@ export class Link {
     return this.#hidesOwn && ownScript() !== source.script
       && h("p", { class: "row note" }, t("play.linked"),
         button(t("play.close-link"), () => this.#showOwn(ownScript())));
+  }
+
+  /** Every change of the fragment comes here, so without a link to leave it must not render. */
+  #leave() {
+    if (!this.#problem && !this.#hidesOwn) return;
+    const { context, ownScript } = this.#parts;
+    this.#problem = "";
+    if (this.#hidesOwn) this.#showOwn(ownScript());
+    context.update();
   }
 
   get #hidesOwn() {
