@@ -43,7 +43,7 @@ func (f *fixture) refusal(want string) string {
 	return err.Error()
 }
 
-// follow runs the last command in a message, which is one call of klog, mv or rm.
+// follow runs the last command in a message, which is one call of klog, mv, rm or touch.
 func (f *fixture) follow(message string) {
 	f.t.Helper()
 	quoted := strings.Split(message, "`")
@@ -52,6 +52,8 @@ func (f *fixture) follow(message string) {
 		f.must(f.cfg.FS.Rename(words[1], words[2]))
 	case "rm":
 		f.must(f.cfg.FS.Remove(words[1]))
+	case "touch":
+		f.must(atomicfile.Write(f.cfg.FS, words[1], nil))
 	default:
 		f.klog(strings.Join(words[1:], " "), 0)
 	}
@@ -231,6 +233,17 @@ func TestAnOlderDirectoryStartsWithoutATopicAndErasesNothing(t *testing.T) {
 	}
 }
 
+func TestAGroupSkipsNothingInThePartitionThatFillsAnOlderDirectorysGap(t *testing.T) {
+	for _, end := range endings {
+		f := withShop(t)
+		end(f)
+		f.moveAway(kafkafmt.PartitionsFile, "t-1")
+		f.boot(f.disk)
+		f.wantWarning(`t-1: the log ends at offset 0, but the group "g" was at 2`)
+		f.wantShop(map[int32]int64{0: 2, 1: 0, 2: 2})
+	}
+}
+
 func TestANewPartitionDoesNotInheritTheCommitOfAMissingOne(t *testing.T) {
 	f := withShop(t)
 	f.kill()
@@ -247,7 +260,10 @@ func TestALostTopicsFileDoesNotExposeATopicToTheBrokersRetention(t *testing.T) {
 	plain := f.cfg
 	f.must(f.cfg.Set("retention.ms", "1"))
 	withRetention := f.cfg
-	f.refusal("the line of the topic t is missing")
+	f.refusal("topic-metadata: missing, or without the topic t")
+	if output := f.klog("verify data", 0); !strings.Contains(output, "topic-metadata: missing") {
+		t.Error(output)
+	}
 
 	f.cfg = start(t, Config{}).cfg
 	f.cfg.Warn = plain.Warn

@@ -240,8 +240,17 @@ func TestAStartDoesNotGuessTheOutcomeOfALostMarker(t *testing.T) {
 	till.sell(0, "returned", false)
 	f.commitCode(commitRequest("g", 0, 4))
 	f.stop()
-	f.edit("t-0/"+firstSegment, func(data []byte) []byte { return data[:kept] })
-	f.follow(f.refusal("the coordinator's log does not show its outcome"))
+	backup := f.contentsOf("t-0")
+	lose := func() (refusal string) {
+		f.edit("t-0/"+firstSegment, func(data []byte) []byte { return data[:kept] })
+		return f.refusal("the coordinator's log does not show its outcome")
+	}
+	lose()
+	f.restore("t-0", backup)
+	f.boot(f.disk)
+	f.wantOffsets("g", map[int32]int64{0: 4}) // a refused start lowers nothing
+	f.stop()
+	f.follow(lose())
 	f.boot(f.disk)
 	f.wantOffsets("g", map[int32]int64{0: 1})
 	if f.wantWarning("a transaction hangs"); strings.Contains(f.warnings.String(), "written again") {

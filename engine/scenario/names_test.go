@@ -18,21 +18,22 @@ func TestAnOptionOrASettingIsNoName(t *testing.T) {
 		kafka + "rate @ 1/s", kafka + "reset @ earliest", kafka + "load 1/s --from @",
 	} {
 		for _, word := range []string{"-idempotent", "acks=all", "-9", "–x", `"acks"=all`, `-"x"`} {
-			refuses(t, strings.ReplaceAll(line, "@", word), scenario.CodeSyntax, "not a name")
+			refuses(t, strings.ReplaceAll(line, "@", word), scenario.CodeSyntax, "a name is missing")
 		}
 	}
 }
 
 func TestARefusedNameGetsAdviceThatWorks(t *testing.T) {
-	const quotes = " (if it is a name, put it in double quotes)"
+	quotes := func(name string) string { return ` (if the name is "` + name + `", quote it)` }
 	for line, want := range map[string]string{
-		"producer -idempotent":      "use producer NAME --idempotent" + quotes,
-		"producer acks=all":         "use producer NAME --acks A" + quotes,
-		kafka + "producer acks=all": "use producer NAME acks=VALUE" + quotes,
-		kafka + "reset -x earliest": "use reset GROUP OFFSET" + quotes,
-		"topic partitions=3":        "use topic NAME partitions=VALUE",
-		"consumer c --group id=g":   "use --group G" + quotes,
-		"poll --topic -x":           "use --topic NAME" + quotes,
+		"producer -idempotent":      "use producer NAME --idempotent" + quotes("-idempotent"),
+		"producer acks=all":         "use producer NAME --acks all" + quotes("acks=all"),
+		"producer acks=many":        "use producer NAME --acks A" + quotes("acks=many"),
+		kafka + "producer acks=all": "use producer NAME acks=all" + quotes("acks=all"),
+		kafka + "reset -x earliest": "use reset GROUP OFFSET" + quotes("-x"),
+		"topic partitions=3":        "use topic NAME partitions=3",
+		"consumer c --group id=g":   "use --group G" + quotes("id=g"),
+		"poll --topic -x":           "use --topic NAME" + quotes("-x"),
 		"poll --topic name=x":       "use --topic NAME", // no topic can have that name
 	} {
 		errs := play(line, scenario.Options{}).Errors()

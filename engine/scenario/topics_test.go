@@ -119,7 +119,7 @@ func TestErrorsAboutTopicsSayWhatToDo(t *testing.T) {
 		"topic bills; poll --topic bils":         "there is no topic bils: did you mean bills?",
 		"fetch 0 --partition 1":                  "orders has no partition 1: it has 1",
 		"topic":                                  "missing NAME: use topic NAME [SETTING=VALUE...]",
-		"topic partitions=3":                     `"partitions=3" looks like an option or a setting`,
+		"topic partitions=3":                     "a name is missing: use topic NAME partitions=3",
 		"topic ../a":                             "invalid topic name",
 		"topic บิล":                              "invalid topic name",
 		"topic __consumer_offsets":               "invalid topic name",

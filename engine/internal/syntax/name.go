@@ -13,10 +13,8 @@ import (
 // take a mistyped option or a setting for it. Such a name therefore needs quotes.
 
 var (
-	errNotAName = message{"{0} looks like an option or a setting, not a name: use {1}",
-		"{0} ดูเป็น option หรือ setting ไม่ใช่ชื่อ ให้ใช้ {1}"}
-	quoteIfName = message{" (if it is a name, put it in double quotes)",
-		" (ถ้าเป็นชื่อ ให้ใส่ในเครื่องหมายคำพูด)"}
+	errNoName   = message{"a name is missing: use {0}", "ยังไม่มีชื่อ ให้ใช้ {0}"}
+	quoteIfName = message{" (if the name is {0}, quote it)", " (ถ้าชื่อคือ {0} ให้ใส่เครื่องหมายคำพูด)"}
 )
 
 // canonicalName returns the name of a client or a group as a run knows and prints it.
@@ -66,12 +64,29 @@ func (p *Parser) checkNames(c *Command, param *param, w word) *Error {
 func meantLine(s *spec, w word) string {
 	words := append([]string{s.name}, names(s.args)...)
 	typed := strings.TrimLeft(option.Fold(w[0].text), "-")
+	_, value := w.cut('=')
 	if setting := findParam(s.settings, typed); setting != nil {
-		words = append(words, setting.name+"=VALUE")
+		words = append(words, setting.name+"="+cmp.Or(setting.echo(value), "VALUE"))
 	} else if near := option.Near(typed, names(s.options)); len(near) == 1 {
-		words = append(words, findParam(s.options, near[0]).optionUsage())
+		meant := findParam(s.options, near[0])
+		if text := meant.echo(value); text != "" {
+			words = append(words, meant.name, text)
+		} else {
+			words = append(words, meant.optionUsage())
+		}
 	}
 	return strings.Join(words, " ")
+}
+
+// echo returns a value as a script spells it, or "" if the parameter does not take it.
+func (p *param) echo(value word) string {
+	if value == nil {
+		return ""
+	}
+	if v, ok := p.read(value); ok {
+		return v.Word()
+	}
+	return ""
 }
 
 // optionUsage returns an option with what stands for its value, such as "--group G".
@@ -86,9 +101,9 @@ func looksLikeOption(w word) bool {
 }
 
 func (p *Parser) notAName(param *param, w word, usage string) *Error {
-	err := p.fail(w.column(), errNotAName, option.Quote(w.text()), usage)
+	err := p.fail(w.column(), errNoName, usage)
 	if !param.isTopic() || meta.CheckName(literal.Quote(w.data())) == nil {
-		err.Message += p.say(quoteIfName)
+		err.Message += p.say(quoteIfName, option.Quote(w.text()))
 	}
 	return err
 }

@@ -23,7 +23,7 @@ func (env Env) check(typed string, out *report) string {
 	}
 	t.SkipSegment = func(first, last int64) bool { return !out.filter.hasOffsets(first, last) }
 	if root := inspect.ListRoot(t); root != nil {
-		if len(root.Partitions)+len(root.Faults)+len(root.Deletions) == 0 {
+		if len(root.Partitions)+len(root.Faults)+len(root.Notes) == 0 {
 			out.Note(t.Label, "this data directory has no partitions")
 		}
 		out.root(root)
@@ -88,7 +88,7 @@ func (r *report) root(root *inspect.Root) {
 		r.Fault(&inspect.Fault{File: label,
 			Reason: label + ": not named TOPIC-N, so Kafka does not start; move it elsewhere"})
 	}
-	for _, n := range root.Deletions {
+	for _, n := range root.Notes {
 		r.Note(n.File, n.Text)
 	}
 	for _, f := range root.Faults {

@@ -194,8 +194,8 @@ type Root struct {
 	Ignored    []string  // labels of everything else
 
 	// These are only for a root of klog serve.
-	Faults    []*Fault // why it does not start, whatever its partitions hold
-	Deletions []Note   // of topics, which a crash has interrupted
+	Faults []*Fault // why it does not start, whatever its partitions hold
+	Notes  []Note   // what else its next start will meet
 }
 
 // Note is a remark about a file.

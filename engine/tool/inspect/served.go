@@ -40,10 +40,14 @@ func (r *Root) survey(t *Target) (covered []string) {
 	for _, f := range s.Faults(t.Label) {
 		r.Faults = append(r.Faults, &Fault{File: f.File, Reason: f.Text})
 	}
+	if _, err := t.FS.Stat(path.Join(t.Name, kafkafmt.TopicsFile)); err != nil && len(s.Listed) > 0 {
+		r.Notes = append(r.Notes, Note{join(t.Label, kafkafmt.TopicsFile),
+			"missing, so the topics have lost their own settings; restore it from a backup"})
+	}
 	covered = slices.Concat(s.Missing, s.Linked, []string{kafkafmt.PartitionsFile})
 	for _, d := range s.Deletions {
 		for _, name := range append(d.Dirs, d.Marker) {
-			r.Deletions = append(r.Deletions, Note{join(t.Label, name), deletionNote})
+			r.Notes = append(r.Notes, Note{join(t.Label, name), deletionNote})
 			covered = append(covered, name)
 		}
 	}

@@ -41,7 +41,8 @@ var entryMessages = []string{
 }
 
 // frameMessages are those that embed.html adds.
-var frameMessages = []string{"progress.save", "progress.load", "progress.file.error."}
+var frameMessages = []string{"progress.save", "progress.load", "progress.file.loaded",
+	"progress.file.error."}
 
 // embedFiles is what the element's scripts know of the files beside them: the define
 // __KLOG_FILES__. A text that is "" stands for a file that is not to be fetched, or not to be

@@ -35,23 +35,26 @@ async function merge(chosen) {
 /**
  * @param {ShadowRoot} footer
  * @param {() => void} onLoad called when a file has been merged
- * @param {string} [alert]
+ * @param {{ alert?: string, status?: string }} [outcome] of the last load
  */
-export function showFileButtons(footer, onLoad, alert = "") {
+export function showFileButtons(footer, onLoad, { alert = "", status = "" } = {}) {
   const t = translator(languageOf(footer.host));
   const onchange = async (/** @type {{ target: HTMLInputElement }} */ { target }) => {
     const [file] = target.files ?? [];
     target.value = ""; // so that the same file can be chosen again
     if (!file) return;
     const problem = await merge(file);
-    if (!problem) return onLoad();
-    showFileButtons(footer, onLoad,
-      t(`progress.file.error.${problem}`, { name: shorten(file.name), mb: MAX_FILE_MB }));
+    if (!problem) onLoad();
+    const words = { name: shorten(file.name), mb: MAX_FILE_MB };
+    showFileButtons(footer, onLoad, problem
+      ? { alert: t(`progress.file.error.${problem}`, words) }
+      : { status: t("progress.file.loaded", words) });
   };
   render(footer, h("div", { class: "ui" },
     h("p", { class: "row" },
       button(t("progress.save"), save),
       button(t("progress.load"), () => footer.querySelector("input")?.click()),
       h("input", { type: "file", hidden: true, onchange })),
+    h("p", { class: "note", role: "status" }, status),
     h("p", { class: "alert", role: "alert", hidden: !alert }, alert)));
 }

@@ -126,6 +126,8 @@ async function expectTwoFrames({ page, site, other }) {
 
   await forget();
   await loadInto(frames[0], data);
+  await expect(frames[0].locator("footer").getByRole("status"))
+    .toHaveText(text("en", "progress.file.loaded", { name: "work.json" }));
   await expect(b.element).toHaveJSProperty("state", "solved");
   await b.press("send");
   await expect(b.script).toHaveValue("send mine\nsend rice\n");

@@ -15,6 +15,10 @@ const (
 	// ShortenedFile is empty. It says that the log has lost its last records, and that klog serve
 	// has not started on it since.
 	ShortenedFile = "log.shortened"
+
+	// AcceptedFile is the operator's word that klog serve may start on a shortened log although a
+	// transaction's outcome is lost.
+	AcceptedFile = "log.accepted"
 )
 
 // SnapshotSuffix ends the name of a producer snapshot, which begins with the log end of its time.
@@ -60,8 +64,8 @@ func IsPartitionFile(name string) bool {
 	}
 	offset, kind, _ := strings.Cut(name, ".")
 	if len(offset) != 20 || !isDigits(offset) {
-		return slices.Contains([]string{ManifestFile, ShortenedFile, "leader-epoch-checkpoint",
-			"partition.metadata"}, name)
+		return slices.Contains([]string{ManifestFile, ShortenedFile, AcceptedFile,
+			"leader-epoch-checkpoint", "partition.metadata"}, name)
 	}
 	if end, isSwapMarker := strings.CutPrefix(kind, "until-"); isSwapMarker {
 		return isDigits(end)

@@ -177,15 +177,11 @@ func (b *Broker) resumeCoordinators() error {
 		}
 	}
 	undecided, err := b.restoreMarkers()
-	if err != nil {
+	if err = cmp.Or(err, b.refuseUndecided(undecided)); err != nil {
 		return err
 	}
-	refusal := b.refuseUndecided(undecided)
-	if refusal == nil { // or a new marker could decide those records
-		b.pollCoordinators()
-	}
-	// Also before a refusal, since the way past it leaves the log unmarked.
-	if err := cmp.Or(b.lowerCommits(), refusal); err != nil {
+	b.pollCoordinators() // only now, because a new marker would decide the records of a lost one
+	if err := b.lowerCommits(); err != nil {
 		return err
 	}
 	b.warnOfHangingTransactions()

@@ -130,11 +130,14 @@ func (b *Broker) refuseUndecided(undecided []orphan) error {
 			!syncsEachBatch(b.cfg.Metadata.Topic(TransactionsTopic).Settings()) {
 			continue
 		}
+		accepted := path.Join(b.cfg.dir(o.in.Partition), kafkafmt.AcceptedFile)
+		if _, err := b.cfg.FS.Stat(accepted); err == nil {
+			continue
+		}
 		return fmt.Errorf("partition %s: the transaction that begins at offset %d has lost its marker, "+
 			"and the coordinator's log does not show its outcome; restore the partition from a backup, "+
 			"or accept that the producer's next commit or abort decides its records with %s",
-			o.in.Name(), o.TransactionStart,
-			repairhint.Remove(path.Join(b.cfg.dir(o.in.Partition), kafkafmt.ShortenedFile)))
+			o.in.Name(), o.TransactionStart, repairhint.Create(accepted))
 	}
 	return nil
 }

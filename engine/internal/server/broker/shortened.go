@@ -3,6 +3,7 @@ package broker
 import (
 	"fmt"
 	"path"
+	"slices"
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/group"
@@ -65,6 +66,16 @@ func (b *Broker) checkLostTail(m *meta.Partition, log *partition.Partition, befo
 	}
 }
 
+// markFilledGaps marks the partitions that a start has created below one that it has found. A root
+// without a manifest may have lost them, and their new logs reuse the offsets.
+func (b *Broker) markFilledGaps(t *meta.Topic, present []string) {
+	for _, m := range t.Partitions() {
+		if _, found := slices.BinarySearch(present, m.Name()); !found {
+			b.markShortened(m)
+		}
+	}
+}
+
 func (b *Broker) markShortened(m *meta.Partition) {
 	b.root.shortened[m.Name()] = true
 	_ = dataroot.MarkShortened(b.cfg.FS, b.cfg.dir(m)) // it matters only if this start fails
@@ -108,9 +119,10 @@ func (b *Broker) unmarkShortened() error {
 		}
 	}
 	for name := range b.root.shortened {
-		file := path.Join(b.cfg.Dir, name, kafkafmt.ShortenedFile)
-		if err := atomicfile.Remove(b.cfg.FS, file); err != nil {
-			return err
+		for _, file := range [...]string{kafkafmt.ShortenedFile, kafkafmt.AcceptedFile} {
+			if err := atomicfile.Remove(b.cfg.FS, path.Join(b.cfg.Dir, name, file)); err != nil {
+				return err
+			}
 		}
 	}
 	clear(b.root.shortened)

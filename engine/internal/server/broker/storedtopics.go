@@ -30,6 +30,9 @@ func (b *Broker) openTopics(survey *dataroot.Survey, stored map[string]meta.Stor
 		if err != nil {
 			return err
 		}
+		if hasLine && !meta.IsInternal(name) {
+			b.markFilledGaps(t, survey.Present)
+		}
 		recorded = recorded && hasLine
 		delete(stored, name)
 	}
@@ -82,11 +85,11 @@ func (b *Broker) checkLineless(t *meta.Topic, wasServed bool) error {
 	switch {
 	case meta.IsInternal(t.Name):
 	case wasServed && cleans(t.Settings()):
-		return fmt.Errorf("%s: the line of the topic %s is missing, so the broker's retention and "+
+		return fmt.Errorf("%s: missing, or without the topic %s, so the broker's retention and "+
 			"compaction would apply to it; restore the file from a backup, or %s", file, t.Name,
 			rebuildTopics)
 	case wasServed:
-		b.warn("%s: the line of the topic %s is missing, so it has the broker's settings and a new id",
+		b.warn("%s: missing, or without the topic %s, so it has the broker's settings and a new id",
 			file, t.Name)
 	case cleans(t.Settings()):
 		b.warn("%s has no line in %s, so the broker's retention and compaction apply to it", t.Name,

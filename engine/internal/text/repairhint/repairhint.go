@@ -53,6 +53,9 @@ func SetAside(file string) string {
 	return "`mv " + quote(file) + " " + quote(file+".cut") + "`"
 }
 
+// Create returns the command that creates an empty file.
+func Create(file string) string { return "`touch " + quote(file) + "`" }
+
 // Remove returns the command that removes a file.
 func Remove(file string) string { return "`rm " + quote(file) + "`" }
 
