@@ -37,7 +37,7 @@ const flipped = segment.bytes.with(1010, 1);
 const KEEPS_1004 = "Kafka's recovery would keep 1,004 bytes and drop 411.";
 const TWO_GO = "The 2 intact batches after it go too.";
 const OLDER = "Recovery checks only the last segment, so it would leave this one damaged.";
-const KEPT = "No CRC covers that, so the broker keeps it, and the next batch looks out of order.";
+const KEPT = "Its CRC holds, so the broker blames the next one.";
 const KAFKA = "Kafka checks offsets differently.";
 const keeps = (kept, dropped) => `This page's broker would keep ${kept} bytes and drop ${dropped}.`;
 const raised = (from, to) =>
