@@ -65,6 +65,13 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 	for _, p := range t.Partitions() {
 		d.Dirs = append(d.Dirs, p.Name())
 	}
+	for name := range b.root.strays { // a start would make a topic of them
+		if topic, _, _ := kafkafmt.ParsePartitionName(name); topic == t.Name {
+			if delete(b.root.strays, name); !slices.Contains(d.Dirs, name) {
+				d.Dirs = append(d.Dirs, name)
+			}
+		}
+	}
 	b.finishDeletion(d)
 	return nil
 }

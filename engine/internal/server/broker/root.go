@@ -35,6 +35,7 @@ type root struct {
 	// These are guarded by Broker.admin.
 	createdMs int64               // of the newest topic; rises with each, so that ids differ
 	deleted   map[string][16]byte // topics whose deletion is not finished
+	strays    map[string]bool     // directories that a failed creation of partitions has left
 
 	// absent holds the lines of the topics file for which the start found no partition.
 	absent map[string]meta.StoredTopic
@@ -67,7 +68,8 @@ func (b *Broker) OpenRoot() error {
 		return err
 	}
 	b.root = &root{unlock: sync.OnceFunc(unlock), deleted: map[string][16]byte{},
-		shortened: map[string]bool{}, idsByName: !fsys.Durable() && len(files) == 0}
+		shortened: map[string]bool{}, strays: map[string]bool{},
+		idsByName: !fsys.Durable() && len(files) == 0}
 	b.cfg.Transactions.Check = b.askOwnCoordinator
 	if err := b.load(); err != nil {
 		return errors.Join(withRepair(err), b.Close())

@@ -201,7 +201,8 @@ func (b *Broker) removeNewPartition(dir string) {
 		vfs.LockFileName, ""} {
 		_ = b.cfg.FS.Remove(path.Join(dir, file)) // it may not have been created
 	}
-	if _, err := b.cfg.FS.Stat(dir); err == nil { // it holds other files
+	if _, err := b.cfg.FS.Stat(dir); err == nil { // it holds other files, or a removal has failed
+		b.root.strays[path.Base(dir)] = true
 		b.syncRemovals(dir)
 	}
 	// Or a crash could bring it back without the higher partitions, or without the topic's line.
