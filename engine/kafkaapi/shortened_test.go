@@ -253,7 +253,8 @@ func TestAStartDoesNotGuessTheOutcomeOfALostMarker(t *testing.T) {
 	f.follow(lose())
 	f.boot(f.disk)
 	f.wantOffsets("g", map[int32]int64{0: 1})
-	if f.wantWarning("a transaction hangs"); strings.Contains(f.warnings.String(), "written again") {
+	f.wantWarning("a transaction hangs")
+	if strings.Contains(f.warnings.String(), "written again") {
 		t.Error(&f.warnings)
 	}
 }

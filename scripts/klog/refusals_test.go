@@ -68,7 +68,8 @@ func TestTheCommandsOfARefusalWorkAsPrinted(t *testing.T) {
 					if err := os.Mkdir(here, 0o777); err != nil {
 						t.Fatal(err)
 					}
-					if t.Chdir(here); filepath.IsAbs(typed) {
+					t.Chdir(here)
+					if filepath.IsAbs(typed) {
 						data = here + typed
 					}
 					inShell(t, data, `printf 'send a\nroll\nsend b\nroll\nsend c\n' |

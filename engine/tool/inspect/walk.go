@@ -22,7 +22,8 @@ func Walk(t *Target, records bool, v Visitor) error {
 	w := &walker{t: t, v: v, records: records, listing: l, logEnd: math.MaxInt64,
 		txns: t.newTransactions(l.dir)}
 	if l.single == nil && !t.Quiet && t.isBeingDeleted() {
-		if w.note(t.Label, deletionNote); !t.Entries { // a dump still lists what is left
+		w.note(t.Label, deletionNote)
+		if !t.Entries { // a dump still lists what is left
 			return nil
 		}
 	}

@@ -67,7 +67,8 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 	}
 	for name := range b.root.strays { // a start would make a topic of them
 		if topic, _, _ := kafkafmt.ParsePartitionName(name); topic == t.Name {
-			if delete(b.root.strays, name); !slices.Contains(d.Dirs, name) {
+			delete(b.root.strays, name)
+			if !slices.Contains(d.Dirs, name) {
 				d.Dirs = append(d.Dirs, name)
 			}
 		}

@@ -35,7 +35,8 @@ func (b *Broker) readTraces(m *meta.Partition, files []vfs.Entry) (t traces) {
 	active := int64(-1)
 	for _, f := range files {
 		if base, ok := segment.ParseFileName(f.Name, segment.LogSuffix); ok {
-			if active = base; f.Size == 0 && dataroot.WasEmptied(b.cfg.FS, b.cfg.dir(m), base) {
+			active = base
+			if f.Size == 0 && dataroot.WasEmptied(b.cfg.FS, b.cfg.dir(m), base) {
 				t.emptied = append(t.emptied, base)
 			}
 		} else if logEnd, ok := segment.ParseFileName(f.Name, kafkafmt.SnapshotSuffix); ok {

@@ -39,7 +39,8 @@ func (b *Broker) openTopics(survey *dataroot.Survey, stored map[string]meta.Stor
 	for name := range b.root.deleted {
 		delete(stored, name)
 	}
-	if b.root.absent = stored; !recorded {
+	b.root.absent = stored
+	if !recorded {
 		b.recordTopics()
 	}
 	return nil
