@@ -28,12 +28,12 @@ import (
 // Survey is the state of a data root. Its lists hold the names of entries of the root.
 type Survey struct {
 	Listed   []string // in the manifest
-	Present  []string // partitions that have a segment
+	Present  []string // partitions that have a segment, sorted by name
 	Missing  []string // partitions that had one, and have none
 	Linked   []string // symbolic links that are named like a partition, and lead to a log
 	Misnamed []string // directories that hold a log, but are not named TOPIC-N
 
-	// Deletions are those that a crash has interrupted. Their partitions are in no other list.
+	// Deletions are those that a crash has interrupted. Their partitions can only be Listed.
 	Deletions []Deletion
 
 	manifestDamage error
