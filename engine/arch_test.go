@@ -50,7 +50,7 @@ var layers = []string{
 	"internal/view/transcript internal/view/kafkanote internal/play/control",
 	"internal/syntax",
 	"internal/view/story internal/view/storytest",
-	"internal/view/report internal/view/evidence",
+	"internal/view/report internal/view/evidence internal/view/refusal",
 	"internal/view/model",
 	"internal/event internal/consumer/assignor internal/consumer/isolation",
 	"internal/server/member",
@@ -64,7 +64,7 @@ var layers = []string{
 	"internal/storage/resync internal/storage/atomicfile",
 	"internal/format/request internal/text/narration internal/fault",
 	"wire producer internal/format/kafkafmt wire/layout internal/storage/logtest",
-	"batch vfs/vfstest internal/text/jsonenc internal/text/literal",
+	"batch vfs/vfstest internal/text/jsonenc internal/text/literal internal/format/frameedit",
 	"vfs internal/text/option internal/text/repairhint",
 	"kerr trace vfs/crashfs internal/storage/oserr internal/text/textfmt internal/text/textfile",
 }

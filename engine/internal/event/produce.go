@@ -97,6 +97,8 @@ type Produce struct {
 	Delayed   bool // it is still in the network, and Lost so far
 	Responded bool // the producer has the response
 	Crashed   bool // it has set off a power cut
+
+	Edited Edited // zero for a producer's own frame
 }
 
 // ProducedBatch is the part of a Produce request for one partition.

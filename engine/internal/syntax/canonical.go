@@ -33,6 +33,9 @@ func Result(state event.State, code kerr.Code) string {
 
 // ProduceResult is Result for a batch of a Produce request.
 func ProduceResult(r event.Produce, code kerr.Code) string {
+	if r.Edited.IsClosed {
+		return ErrorClosed
+	}
 	if r.Delayed && r.Acks != partition.AcksNone {
 		return kerr.RequestTimedOut.String()
 	}

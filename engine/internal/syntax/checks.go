@@ -78,12 +78,21 @@ func checkElect(p *Parser, c *Command) *Error {
 	return nil
 }
 
+// ShowsFrame reports whether the command is show frame.
+func (c *Command) ShowsFrame() bool { return c.name == "show" && c.Get("argument").Text == "frame" }
+
 func checkShow(p *Parser, c *Command) *Error {
+	if c.ShowsFrame() && p.mode == kafkaMode {
+		return p.otherMode(c.Get("argument").Column, "show frame", "request")
+	}
 	switch offset, isBatch := c.Get("OFFSET"), c.Get("argument").Text == "batch"; {
 	case isBatch && !offset.Given():
 		return p.fail(c.Column, errMissing, "OFFSET", "show batch OFFSET")
 	case !isBatch && offset.Given():
 		return p.fail(offset.Column, errExtra, offset.Text, "show "+c.Get("argument").Text)
+	case c.ShowsFrame() && len(c.Values) > 1: // the frame belongs to no log
+		option := c.Values[slices.IndexFunc(c.Values, func(v Value) bool { return v.name != "argument" })]
+		return p.fail(option.Column, errExtra, option.name, "show frame")
 	}
 	return nil
 }

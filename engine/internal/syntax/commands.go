@@ -24,6 +24,7 @@ type spec struct {
 	samples []string
 
 	isReadOnly   bool // it changes nothing, so every lesson allows it
+	isDeliberate bool // nobody would try it without thinking, so Uses leaves it out
 	startsClient bool // it can add a client or a group to the story
 
 	check func(*Parser, *Command) *Error // what the fields above cannot express; may be nil
@@ -125,6 +126,13 @@ var specs = []spec{
 		summary: message{"send the Nth batch again, byte for byte; by default the last",
 			"ส่ง batch ที่ N ซ้ำแบบเดิมทุก byte ถ้าไม่ระบุคือ batch ล่าสุด"},
 		samples: []string{"resend"},
+	},
+	{
+		name: "request", mode: stepMode, options: []param{setOption, insertOption, removeOption},
+		summary: message{"send a copy of the last frame, with edits; show frame has the positions",
+			"ส่งสำเนาของ frame ล่าสุดโดยแก้ byte ได้ ดูตำแหน่งได้จาก show frame"},
+		samples:      []string{"request"},
+		isDeliberate: true,
 	},
 	{
 		name: "txn", mode: stepMode, check: checkTxn, args: txnArgs, options: txnOptions,
@@ -359,10 +367,10 @@ var specs = []spec{
 		name: "show", check: checkShow, options: onLog(onOption),
 		args: []param{{name: "argument", kind: kindChoice,
 			hint: "log|producers|files|index|batch|replicas|consumers|offsets|partitions|groups|" +
-				"transactions"},
+				"transactions|frame"},
 			{name: "OFFSET", kind: kindInt, optional: true}},
-		summary: message{"print the log, the batch at an offset, or other state",
-			"แสดง log, batch ที่ offset นั้น หรือสถานะอื่น"},
+		summary: message{"print the log, the batch at an offset, the last frame, or other state",
+			"แสดง log, batch ที่ offset นั้น, frame ล่าสุด หรือสถานะอื่น"},
 		isReadOnly: true,
 	},
 	{

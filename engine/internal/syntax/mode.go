@@ -165,6 +165,8 @@ var (
 
 	noTransactions = message{"transactions work only in step mode, so remove mode=kafka",
 		"transaction มีเฉพาะใน step mode ให้ลบ mode=kafka ออก"}
+	onlyStepMode = message{"it works only in step mode, so remove mode=kafka",
+		"คำสั่งนี้มีเฉพาะใน step mode ให้ลบ mode=kafka ออก"}
 	consumersAct = message{"a consumer polls, processes and commits by itself, " +
 		"so write consumer NAME and then wait 5s",
 		"consumer จะ poll, process และ commit เอง ให้เขียน consumer NAME แล้วตามด้วย wait 5s"}
@@ -182,6 +184,7 @@ var instead = map[string]message{
 	"poll": consumersAct, "process": consumersAct, "commit": consumersAct,
 	"retain": brokersClean, "compact": brokersClean,
 	"--seq": producersNumber, "--epoch": producersNumber,
+	"request": onlyStepMode,
 	"--delay": delayByFault, "deliver": delayByFault,
 	"resend": {"the producer retries by itself, so write wait 1s, or send the record again",
 		"producer จะ retry เอง ให้เขียน wait 1s หรือ send record นั้นอีกครั้ง"},

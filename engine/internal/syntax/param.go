@@ -42,6 +42,8 @@ const (
 	kindValue // of one record
 	kindRate
 	kindFault
+	kindBytesAt   // POS=HEX
+	kindPositions // POS or POS..LAST
 )
 
 const verdicts = "APPEND|DUPLICATE|OUT_OF_ORDER_SEQUENCE_NUMBER|INVALID_PRODUCER_EPOCH|NONE"
@@ -50,8 +52,8 @@ const verdicts = "APPEND|DUPLICATE|OUT_OF_ORDER_SEQUENCE_NUMBER|INVALID_PRODUCER
 var (
 	useName  = message{"a name of 1 to 255 bytes", "ชื่อยาว 1 ถึง 255 byte"}
 	useError = message{
-		"NONE, LOST, PENDING, or a Kafka error's name or number (DUPLICATE is a verdict)",
-		"NONE, LOST, PENDING หรือชื่อหรือเลข error ของ Kafka (DUPLICATE เป็น verdict)"}
+		"NONE, LOST, PENDING, CLOSED, or a Kafka error's name or number (DUPLICATE is a verdict)",
+		"NONE, LOST, PENDING, CLOSED หรือชื่อหรือเลข error ของ Kafka (DUPLICATE เป็น verdict)"}
 	useValues = message{`a list such as tea,"khao soi","",null`,
 		`รายการ เช่น tea,"khao soi","",null`}
 	useBrokers = message{"a list such as A,B", "รายการ เช่น A,B"}
@@ -118,6 +120,10 @@ func (p *param) read(w word) (v Value, ok bool) {
 		v.N, v.Text, ok = readRate(text)
 	case kindFault:
 		v.Data, v.Text, ok = []byte(text), ruleText(text), true // see checkFault
+	case kindBytesAt:
+		ok = v.readBytesAt(text)
+	case kindPositions:
+		ok = v.readPositions(text)
 	case kindKey:
 		_, value := w.cut('=')
 		v.Data, v.Text, ok = w.data(), literal.Quote(w.data()), w.data() != nil && value == nil
@@ -213,6 +219,10 @@ func (p *param) usage(l language) string {
 		return l.say(useValue)
 	case kindRate:
 		return l.say(useRate)
+	case kindBytesAt:
+		return l.say(useBytesAt)
+	case kindPositions:
+		return l.say(usePositions)
 	}
 	return p.spec().Usage(l.words.Thai)
 }
@@ -232,6 +242,7 @@ func (p *param) choices() string { return p.spec().Values() }
 const (
 	ErrorPending = "PENDING"
 	ErrorLost    = "LOST"
+	ErrorClosed  = "CLOSED"
 )
 
 // errorName returns the name of an error that is given by name or by number.
@@ -245,7 +256,7 @@ func errorName(text string) (string, bool) {
 			return name, true
 		}
 	}
-	return name, name == ErrorPending || name == ErrorLost
+	return name, name == ErrorPending || name == ErrorLost || name == ErrorClosed
 }
 
 // CodeName returns Kafka's name of a code, or its number if the engine has no name for it.

@@ -228,7 +228,7 @@ var (
 		"--auto-commit"}
 	twoDashOptions = []string{"--delay", "--transactional", "--id", "--isolation", "--to", "--sms",
 		"--any-order", "--keys", "--rate", "--commit", "--blank", "--controller", "--preferred",
-		"--fail-on", "--on-error"}
+		"--fail-on", "--on-error", "--set", "--insert", "--remove"}
 )
 
 // option reads an option and its value, and returns the words after them.

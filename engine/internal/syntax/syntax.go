@@ -87,7 +87,9 @@ type Value struct {
 	Column int
 	N      int64  // a number, a duration in ms, the index of a choice, or 1 for on
 	Text   string // the canonical spelling
-	Data   []byte // of a record's key or value
+	Data   []byte // of a record's key or value, or of an edit
+
+	last int64 // of a range of positions that begins at N
 }
 
 // Given reports whether the line has this value.

@@ -15,12 +15,15 @@ func (c *Command) IsOrdinary() bool {
 	})
 }
 
-// Uses returns ordinary uses of every command: with usual values for its arguments, and by each
-// actor or on each topic that has a name. A send takes each of the records. Some of the lines may
-// not parse, or not run.
+// Uses returns ordinary uses of the commands that have any: with usual values for their arguments,
+// and by each actor or on each topic that has a name. A send takes each of the records. Some of the
+// lines may not parse, or not run.
 func (n Names) Uses(records []string) (all []string) {
 	for i := range specs {
 		s := &specs[i]
+		if s.isDeliberate {
+			continue
+		}
 		lines := []string{s.name}
 		if s.records {
 			lines = followedBy(lines, records)

@@ -2,7 +2,6 @@
 package layout
 
 import (
-	"encoding/binary"
 	"fmt"
 
 	"kaenlog/engine/batch"
@@ -26,7 +25,7 @@ const (
 type Field struct {
 	Name       string
 	From, Size int
-	Value      any // int64, string, or nil for a null key or value
+	Value      any // int64, string, or nil for a null text
 }
 
 // Walk reads consecutive fields, and stops at its first error.
@@ -79,15 +78,6 @@ func (w *Walk) hex(name string, n int, g Group) {
 	w.done(name, from, fmt.Sprintf("%x", w.take(n, g)))
 }
 
-// compact reads the protocol's unsigned varint: a length or a count, plus one.
-func (w *Walk) compact(name string) int {
-	from := w.Pos
-	v, n := batch.Uvarint(w.Bytes[w.Pos:])
-	w.take(n, Counted)
-	w.done(name, from, int64(v)-1)
-	return int(v) - 1
-}
-
 // zigzag reads a record's varint of any of its sizes.
 func (w *Walk) zigzag(g Group) int64 {
 	v, n := batch.Varlong(w.Bytes[w.Pos:])
@@ -113,48 +103,6 @@ func (w *Walk) text(name string) {
 	} else {
 		w.done(name, from, string(w.take(int(n), Payload)))
 	}
-}
-
-// Frame reads a Produce frame of version 13 behind request header version 1, as section frame
-// shows it.
-func (w *Walk) Frame() {
-	w.number("size", 4, Framing)
-	w.number("api_key", 2, Framing)
-	w.number("api_version", 2, Framing)
-	w.number("correlation_id", 4, Framing)
-	w.clientID()
-	from := w.Pos
-	w.take(1, Framing)
-	w.done("transactional_id", from, "null")
-	w.number("acks", 2, ByProducer)
-	w.number("timeout_ms", 4, ByProducer)
-	w.compact("topics")
-	w.hex("topic_id", 16, Framing)
-	w.compact("partitions")
-	w.number("index", 4, Framing)
-	w.compact("records")
-	for n := w.Header(); n > 0 && w.Err == nil; n-- {
-		w.Record()
-	}
-	from = w.Pos
-	w.take(tagBytes, Framing)
-	w.done("tags", from, int64(tagBytes))
-	if w.Err == nil && w.Pos != len(w.Bytes) {
-		w.Err = fmt.Errorf("%d bytes left over", len(w.Bytes)-w.Pos)
-	}
-}
-
-// tagBytes end the body: the empty tag sections of partition, topic and request.
-const tagBytes = 3
-
-func (w *Walk) clientID() {
-	from := w.Pos
-	n := 0
-	if b := w.take(2, Framing); b != nil {
-		n = int(binary.BigEndian.Uint16(b))
-	}
-	id := w.take(n, ByProducer)
-	w.done("client_id", from, string(id))
 }
 
 // Header reads a batch's header and gives how many records it counts.

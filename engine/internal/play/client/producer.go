@@ -92,6 +92,9 @@ func (c *Producer) NextBatch(p *meta.Partition, records []batch.NewRecord) (batc
 
 // ProducerOf returns the producer id, the epoch and the first sequence of a batch.
 func ProducerOf(b batch.Batch) batch.Producer {
+	if !b.HasProducerID() { // an edited batch may have any negative id, and any epoch with it
+		return batch.NoProducer
+	}
 	return batch.Producer{ID: b.ProducerID(), Epoch: b.ProducerEpoch(), BaseSequence: b.BaseSequence()}
 }
 
@@ -123,8 +126,8 @@ func (c *Producer) NewRequest(to *sim.Node, batches []sim.Outgoing,
 		topic := &body.Topics[len(body.Topics)-1]
 		topic.Partitions = append(topic.Partitions,
 			wire.ProducePartition{Index: b.Partition.Index, Records: b.Records})
-		r.Batches = append(r.Batches,
-			&sim.Batch{Request: r, Outgoing: b, Result: wire.PartitionResponse{BaseOffset: -1}})
+		r.Batches = append(r.Batches, &sim.Batch{Request: r, Outgoing: b, Entry: i,
+			Result: wire.PartitionResponse{BaseOffset: -1}})
 	}
 	r.Frame = encodeFrame(r.CorrelationID, &body)
 	r.FrameSize = len(r.Frame)

@@ -147,7 +147,7 @@ func (p *playground) stateJSON(s *run.Session) jsonenc.Object {
 // has none that could be sent again.
 func newestSends(m *model.Model, most int) (first []*model.Batch) {
 	for i := len(m.Batches()); i > 0 && len(first) < most && !m.Settings.KafkaMode; i-- {
-		if b := m.Batch(i); b.Part <= 1 {
+		if b := m.Batch(i); b.Part <= 1 && b.Send > 0 { // an edited batch belongs to no send
 			first = append(first, b)
 		}
 	}

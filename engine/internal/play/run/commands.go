@@ -36,7 +36,6 @@ func (s *runner) sharedActions() map[string]action {
 		"roll":   {run: s.onEach(s.roll), ready: s.needIntact},
 		"tear":   {run: s.onEach(s.tear), ready: s.canTear},
 		"flip":   {run: s.onEach(s.flip), ready: s.canFlip},
-		"show":   {run: s.show, ready: s.canShow},
 
 		"describe": {run: s.describe},
 	}

@@ -32,6 +32,7 @@ func (s *kafkaMode) actions() map[string]action {
 		"wait":   {run: s.waitWithinLimit, ready: s.canWait},
 		"expect": {run: s.expectBy(kafkaExpectations), ready: s.canExpect},
 		"fault":  {run: s.fault, ready: s.canAddFault},
+		"show":   {run: s.show, ready: s.canShow},
 		"logs":   {run: s.printLogs, ready: s.canPrintLogs},
 
 		"producer": {run: s.startProducer},

@@ -9,6 +9,7 @@ import (
 	"kaenlog/engine/internal/syntax"
 	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/kerr"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
 )
@@ -19,6 +20,7 @@ const noError = "NONE"
 type results struct {
 	send    *step.Send      // nil before the first
 	batches []*sim.Batch    // of that send or its resend, by partition
+	edited  *sim.Request    // instead of send, after the command request
 	records []*model.Record // of the last send in Kafka mode, instead of those two
 	fetches []fetchResult   // of the last fetch or poll
 	lookup  *segment.Lookup // nil unless the last one found a batch
@@ -39,6 +41,12 @@ type fetchResult struct {
 
 func (r *results) sent(s *step.Send, batches []*sim.Batch) {
 	r.send, r.batches, r.fetchIsLast, r.clientError, r.call = s, batches, false, "", nil
+	r.edited = nil
+}
+
+func (r *results) sentEdited(request *sim.Request) {
+	r.sent(nil, request.Batches)
+	r.edited = request
 }
 
 func (r *results) handed(records []*model.Record) {
@@ -80,6 +88,9 @@ func (r *results) actual(name string, selected func(partition string) bool) (str
 		}
 		return fetchValue(fetches, name), unknown{}
 	}
+	if text, ok := r.ofEdited(name); ok {
+		return text, unknown{}
+	}
 	if r.send != nil && name == "partition" {
 		var went syntax.List
 		for _, p := range r.send.Placed {
@@ -91,13 +102,37 @@ func (r *results) actual(name string, selected func(partition string) bool) (str
 		func(b *sim.Batch) bool { return !selected(b.Partition.Name()) })
 	switch {
 	case len(batches) == 0:
-		return "", unknown{needs: "send", elsewhere: r.send != nil}
+		return "", unknown{needs: "send", elsewhere: r.send != nil || r.edited != nil}
 	case name == "error":
 		return firstUnusual(batches, requestError, noError), unknown{}
 	case name == "verdict":
 		return firstUnusual(batches, (*sim.Batch).Verdict, producer.Append.String()), unknown{}
 	}
 	return itoa(batches[0].Result.BaseOffset), unknown{}
+}
+
+// ofEdited returns a value of an edited frame, unless it is the same as for a send of its batches.
+func (r *results) ofEdited(name string) (text string, ok bool) {
+	switch e := r.edited; {
+	case e == nil:
+		return "", false
+	case name == "partition":
+		var went syntax.List
+		for _, b := range e.Batches {
+			for range b.Records.Count() {
+				went.Add(itoa(int64(b.Partition.Index)))
+			}
+		}
+		return went.String(), true
+	case len(e.Batches) > 0 && e.Edited.Err == kerr.None:
+		return "", false
+	case name == "error":
+		return syntax.ProduceResult(e.Body(), e.Edited.Err), true
+	case name == "verdict":
+		return noError, true
+	default: // base-offset
+		return "-1", len(e.Batches) == 0
+	}
 }
 
 // isOfCallbacks reports whether an expectation is about a send in Kafka mode.

@@ -36,11 +36,13 @@ func (s *stepMode) actions() map[string]action {
 		"topic":  {run: s.topic, ready: s.canChangeTopic},
 		"wait":   {run: s.wait},
 		"expect": {run: s.expectBy(stepExpectations), ready: s.canExpect},
+		"show":   {run: s.show, ready: s.canShow},
 
 		"producer": {run: s.startProducer, ready: s.canStartProducer},
 		"send":     {run: s.send, ready: s.canSend},
 		"delete":   {run: s.send, ready: s.canSend},
 		"resend":   {run: s.resend, ready: s.canResend},
+		"request":  {run: s.request, ready: s.canRequest},
 		"txn":      {run: s.txn, ready: s.canTxn},
 		"deliver":  {run: s.deliver, ready: s.canDeliver},
 

@@ -67,39 +67,39 @@ func (s *Stream) Receive(r *Request) error {
 		r.end(event.Lost)
 		return err
 	}
+	r.Decoded = req
 	req.Version = cmp.Or(r.Version, req.Version)
-	for i, b := range r.Batches {
+	for _, b := range r.Batches {
 		if b.Refusal != nil {
-			req.Entries[i].Err = b.Refusal
+			req.Entries[b.Entry].Err = b.Refusal
 		}
 	}
-	s.broker.Produce(req, func() { n.respond(r, req) })
+	s.broker.Produce(req, func() { n.respond(r) })
 
 	if r.State == event.Pending {
 		r.waits = true
 		n.cluster.waitingProduces++
 		r.Sent.Park()
-		// Free the records, because thousands of retries of one large batch may wait.
-		r.Frame = nil
-		req.DropRecords()
+		r.Frame = nil // thousands of retries of one large batch may wait
 	}
+	req.DropRecords()
 	return r.err
 }
 
 // respond ends a request that the broker has answered, unless the power has failed before.
-func (n *Node) respond(r *Request, req *request.Produce) {
+func (n *Node) respond(r *Request) {
 	if r.State != event.Pending {
 		return
 	}
 	outer := n.current
 	n.current = r
-	frame := req.Response() // with acks=0, readResults takes the errors from the entries
+	frame := r.Decoded.Response() // with acks=0, readResults takes the errors from the entries
 	n.current = outer
 	if r.State != event.Pending { // Faults.CrashAfter named a stage that the request has skipped
 		return
 	}
 	r.end(event.Done)
-	r.err = r.readResults(req, frame)
+	r.err = r.readResults(frame)
 	r.OnResponse(frame)
 	if r.Faults.CrashAfter == event.Answer {
 		n.crashFor(r)
@@ -107,7 +107,8 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 }
 
 // readResults sets each batch's Result from the response frame or, without one, from the broker.
-func (r *Request) readResults(req *request.Produce, frame []byte) error {
+func (r *Request) readResults(frame []byte) error {
+	entries := r.Decoded.Entries
 	if frame != nil {
 		response, err := wire.DecodeProduceResponse(frame[wire.LenPrefix:])
 		if err != nil {
@@ -117,16 +118,16 @@ func (r *Request) readResults(req *request.Produce, frame []byte) error {
 		for _, topic := range response.Topics {
 			results = append(results, topic.Partitions...)
 		}
-		for i, b := range r.Batches {
-			b.Result = results[i]
-			if refused, ok := errors.AsType[*batch.RecordsError](req.Entries[i].Err); ok {
+		for _, b := range r.Batches {
+			b.Result = results[b.Entry]
+			if refused, ok := errors.AsType[*batch.RecordsError](entries[b.Entry].Err); ok {
 				b.InvalidRecords = refused.Indexes
 			}
 		}
 		return nil
 	}
-	for i, b := range r.Batches {
-		entry := req.Entries[i]
+	for _, b := range r.Batches {
+		entry := entries[b.Entry]
 		if entry.Err == nil {
 			b.Result.BaseOffset = entry.Base
 			continue

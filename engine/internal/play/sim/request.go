@@ -6,6 +6,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/wire"
@@ -34,6 +35,7 @@ type Request struct {
 	FrameSize     int
 	Version       int16 // unless it is 0, the broker takes this API version instead of the frame's
 	Faults        Faults
+	Edited        event.Edited
 
 	// The code that carries the request sets these.
 	Sent       Sent               // the request's message, once it has been reported
@@ -43,9 +45,10 @@ type Request struct {
 
 	// The broker's node sets these.
 	State   event.State
-	Crashed bool  // Faults.CrashAfter has taken effect
-	waits   bool  // the broker has kept it waiting
-	err     error // a failure of the simulation
+	Decoded *request.Produce // with each entry's outcome; nil unless the broker has read the frame
+	Crashed bool             // Faults.CrashAfter has taken effect
+	waits   bool             // the broker has kept it waiting
+	err     error            // a failure of the simulation
 }
 
 // Outgoing is a batch that a producer is going to send.
@@ -60,6 +63,7 @@ type Batch struct {
 	*Request
 	Outgoing
 	event.Progress
+	Entry   int                    // its index among the entries of the frame
 	Refusal error                  // if set, the broker answers with this error instead of appending
 	Result  wire.PartitionResponse // once Done; BaseOffset is -1 before
 
@@ -72,7 +76,8 @@ type Batch struct {
 func (r *Request) Body() event.Produce {
 	body := event.Produce{From: r.From, Broker: r.Node.Name, CorrelationID: r.CorrelationID,
 		Acks: r.Acks, FrameSize: r.FrameSize, State: r.State, Late: r.Faults.Delay,
-		Delayed: r.Sent.Fate == event.Delayed, Responded: r.Response != nil, Crashed: r.Crashed}
+		Delayed: r.Sent.Fate == event.Delayed, Responded: r.Response != nil, Crashed: r.Crashed,
+		Edited: r.Edited}
 	for _, b := range r.Batches {
 		body.Batches = append(body.Batches, event.ProducedBatch{ID: b.ID, Progress: b.Progress,
 			Err: b.Result.Code, BaseOffset: b.Result.BaseOffset})

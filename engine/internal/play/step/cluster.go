@@ -3,6 +3,7 @@
 // too. The demos and experiments also run in this mode.
 //
 //	producing      producer.go, send.go, produce.go, delay.go
+//	edited frames  frame.go, edited.go, refusal.go
 //	consuming      consumer.go, member.go, rebalance.go
 //	brokers        replication.go, election.go
 //	transactions   transactor.go, call.go, txnrequest.go, transactions.go, markers.go
@@ -31,6 +32,8 @@ type Cluster struct {
 
 	sends   []*Send   // that have batches, oldest first
 	delayed []delayed // the requests that are still in the network, oldest first
+
+	lastFrame *Frame
 
 	groups  *groups
 	markers *markerSender

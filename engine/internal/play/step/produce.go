@@ -54,6 +54,9 @@ func (c *Producer) produce(batches []sim.Outgoing, acks int16, from *Transactor,
 	}
 	p := c.cluster.newProduce(c.NewRequest(leader, batches, body))
 	p.Faults = faults
+	c.cluster.lastFrame = &Frame{Bytes: p.Frame, HeaderVersion: headerVersion, From: c.Name,
+		Request: p.Request, partition: batches[0].Partition, isTransactional: from != nil,
+		batches: batches}
 	if from != nil && from.Version == txn.V1 {
 		p.Version = lastProduceOfV1
 	}

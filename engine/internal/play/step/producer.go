@@ -57,8 +57,11 @@ func (c *Producer) initProducerID() int64 {
 
 // Adopt makes any bytes a batch for partition 0 of sim.Topic, for a demo that encodes its own.
 func (c *Producer) Adopt(data []byte) sim.Outgoing {
-	p := c.cluster.Leader().Partition
-	var created event.BatchCreated
+	return c.adopt(c.cluster.Leader().Partition, data, event.BatchCreated{})
+}
+
+// adopt registers a batch that the producer has not encoded itself, with its records.
+func (c *Producer) adopt(p *meta.Partition, data []byte, created event.BatchCreated) sim.Outgoing {
 	b, err := batch.ParseProduced(data)
 	if err != nil {
 		return c.Register(p, data, created)

@@ -73,11 +73,12 @@ func producerOf(e *request.Entry) (txn.Producer, bool) {
 // Source: KafkaApis.handleProduceRequest and ReplicaManager.handleProduceAppend, 4.1.0.
 func (b *Broker) transactionalProducer(req *request.Produce) (first txn.Producer, found bool) {
 	var err error
-	for i := 0; b.takesTransactions() && i < len(req.Entries); i++ {
+	for i := range req.Entries {
 		switch p, ok := producerOf(&req.Entries[i]); {
 		case !ok:
 		case req.TransactionalID == nil:
 			err = ErrNoTransactionalID
+		case !b.takesTransactions():
 		case found && p != first:
 			err = ErrTwoProducers
 		default:

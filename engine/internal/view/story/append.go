@@ -238,6 +238,9 @@ func (n *appendNarrator) refused(l *log, r trace.Refused) {
 }
 
 func (n *appendNarrator) refuse(l *log, why string) {
+	if l.broker.isReadingEdited() {
+		return
+	}
 	e := n.addRejection("refuse", l, n.words.say("{0} refused it", "{0} ปฏิเสธ", l.broker.title))
 	if e.cause != nil {
 		e.cause.refusal = why

@@ -234,6 +234,8 @@ func (d *dispatcher) observeParked(m event.Message) {
 // observeBroker describes an event of a whole broker.
 func (d *dispatcher) observeBroker(a *actor, what any) {
 	switch what := what.(type) {
+	case event.FrameRefused:
+		d.producers.refusedFrame(a, what)
 	case event.Isolation:
 		d.cluster.isolated(a, what.Isolated)
 	case event.Starting:

@@ -55,6 +55,7 @@ type requestDetails struct {
 	subject    string  // what a transaction's request asks to do
 	parked     *parked // nil unless it has had to wait for its response
 	held       row     // its row while it is held up in the network
+	isEdited   bool    // a script has chosen the bytes of its frame
 	isRetry    bool    // its producer has sent the batch before
 	isDoubled  bool    // the broker has written its records a second time
 	wantsNoAck bool    // it has acks=0

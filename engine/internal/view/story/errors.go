@@ -13,6 +13,11 @@ var errorNames = []struct {
 	en, th string
 }{
 	{kerr.OffsetOutOfRange, "out of range", "อยู่นอกช่วง"},
+	{kerr.CorruptMessage, "corrupt", "ข้อมูลเสีย"},
+	{kerr.UnknownTopicOrPartition, "no such partition", "ไม่มี partition นี้"},
+	{kerr.UnknownTopicID, "no such topic", "ไม่มี topic นี้"},
+	{kerr.UnsupportedCompressionType, "compressed", "ถูกบีบอัด"},
+	{kerr.TransactionalIDAuthorizationFailed, "no txn id", "ไม่มี txn id"},
 	{kerr.NotLeaderOrFollower, "not the leader", "ไม่ใช่ leader"},
 	{kerr.RequestTimedOut, "timed out", "หมดเวลา"},
 	{kerr.MessageTooLarge, "too large", "ใหญ่เกิน"},
@@ -124,7 +129,7 @@ func (w wording) txnErrorText(code kerr.Code) string {
 // sayError marks a response as failed, and writes its sentence.
 func (w wording) sayError(e *entry, code kerr.Code) {
 	why := w.errorText(code)
-	if e.request.refusal != "" && len(e.partitions) == 1 {
+	if e.request.refusal != "" && (len(e.partitions) == 1 || e.request.isEdited) {
 		why = e.request.refusal
 	}
 	w.fail(e, code)

@@ -120,7 +120,6 @@ func (n *networkNarrator) request(messageID int) *entry { return n.requests[mess
 // park marks a request as waiting, and returns its entry.
 func (n *networkNarrator) park(m event.Message) *entry {
 	request := n.requests[m.ID]
-	request.fate = waiting
-	request.parked = &parked{id: n.tables.newID("w")}
+	n.waiting.park(request)
 	return request
 }

@@ -102,13 +102,17 @@ func (n *producerNarrator) produce(e *entry, m event.Message, r event.Produce) {
 		n.answerProduce(e, r)
 		return
 	}
-	if len(r.Batches) == 0 {
+	e.isEdited = r.Edited.IsEdited
+	e.wantsNoAck = r.Acks == 0
+	if len(r.Batches) == 0 && e.isEdited {
+		n.sendsBytes(e, m, r)
+		return
+	} else if len(r.Batches) == 0 {
 		n.badFrame(e, r)
 		return
 	}
 	knownID := e.from.producerID
 	isResent := n.addBatches(e, r)
-	e.wantsNoAck = r.Acks == 0
 	if !e.wantsNoAck && !e.isLate && len(e.records) > 0 {
 		n.unanswered = e
 	}
@@ -161,7 +165,7 @@ func (n *producerNarrator) addBatches(e *entry, r event.Produce) (isResent bool)
 			e.isRetry = !e.isLate
 			isResent = true
 			e.cause = n.attempts[records[0]]
-		} else {
+		} else if !e.isEdited {
 			n.producerRows.setID(e, e.from, b.Producer.ID)
 		}
 		n.attempts[records[0]] = e
@@ -213,6 +217,8 @@ func (n *producerNarrator) howSent(
 ) (how string) {
 	first := n.model.Batch(r.Batches[0].ID)
 	switch {
+	case e.isEdited:
+		how = n.words.say(", in a hand-made frame", " ใน frame ทำเอง")
 	case r.Acks == 0:
 		how = n.words.say(", and with acks=0 wants no answer", " ด้วย acks=0 คือไม่รอคำตอบ")
 	case !isResent && e.from.txn != nil:
@@ -239,12 +245,16 @@ func (n *producerNarrator) howSent(
 
 // answerProduce describes a response. With several batches, it is an error if any of them has one.
 func (n *producerNarrator) answerProduce(e *entry, r event.Produce) {
+	if len(r.Batches) == 0 {
+		n.answersBytes(e, r)
+		return
+	}
 	e.records = e.request.records
 	e.label = "ack"
 	if n.unanswered == e.request && e.fate == delivered {
 		n.unanswered = nil
 	}
-	code := kerr.None
+	code := r.Edited.Err
 	copied := true
 	for _, b := range r.Batches {
 		records := n.records.ofBatch(n.model.Batch(b.ID))
@@ -347,6 +357,10 @@ func (n *producerNarrator) sayAck(e *entry, r event.Produce, copied bool) {
 
 // timedOut describes a producer that has had no response, unless it has retried already.
 func (n *producerNarrator) timedOut(request *entry) {
+	if request != nil && request.isEdited && len(request.records) == 0 {
+		n.hangsUp(request)
+		return
+	}
 	if request == nil || len(request.records) == 0 || n.attempts[request.records[0]] != request {
 		return
 	}

@@ -37,6 +37,12 @@ func newWaitingRows(c *common) *waitingRows {
 	}
 }
 
+// park marks a request as waiting.
+func (wr *waitingRows) park(request *entry) {
+	request.fate = waiting
+	request.parked = &parked{id: wr.tables.newID("w")}
+}
+
 // add creates the row of a parked request. bytes and minBytes are nil unless it is a fetch.
 func (wr *waitingRows) add(e, request *entry, bytes, minBytes any) {
 	request.to.parked = append(request.to.parked, request.parked)

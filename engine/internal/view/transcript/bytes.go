@@ -69,25 +69,27 @@ func (w *Writer) ShowBatch(found FileBatch) {
 	if err := batch.CheckStored(found.Bytes); err != nil {
 		w.printAt(r, "batch", defects[event.DefectOf(err)])
 	}
-	table := newTable("rlll", "pos", "field", "bytes", "value")
-	var list jsonenc.Array
-	for f := range fields(found.Bytes) {
-		const shown = 8
-		pos, hex := found.Pos+f.From, hexText(found.Bytes[f.From:][:min(f.Size, shown)])
-		if f.Size > shown {
-			hex += " …"
-		}
-		if table.Add(itoa(int64(pos)), f.Name, hex, fieldText(f)); w.json {
-			list.Add(fieldJSON(int64(found.Pos), f))
-		}
-		if w.overflows(table.Size() + len(list)) {
-			return
-		}
-	}
-	w.printTable(table)
+	list := w.printFields(found.Bytes, found.Pos, fields(found.Bytes))
 	w.describeAt(r.Partition, "batch", func() jsonenc.Object {
 		return batchJSON(found.File, int64(found.Pos), found.Bytes, list)
 	})
+}
+
+// printFields prints the fields of some bytes that begin at a position, and returns their JSON.
+func (w *Writer) printFields(data []byte, from int, all iter.Seq[layout.Field]) jsonenc.Array {
+	table := newTable("rlll", "pos", "field", "bytes", "value")
+	var list jsonenc.Array
+	for f := range all {
+		table.Add(itoa(int64(from+f.From)), f.Name, briefHex(data[f.From:][:f.Size]), fieldText(f))
+		if w.json {
+			list.Add(fieldJSON(int64(from), f))
+		}
+		if w.overflows(table.Size() + len(list)) {
+			return nil
+		}
+	}
+	w.printTable(table)
+	return list
 }
 
 // JSON returns what ShowBatch adds to its step.
@@ -174,3 +176,12 @@ func fieldText(f layout.Field) string {
 }
 
 func hexText(b []byte) string { return fmt.Sprintf("% x", b) }
+
+// briefHex is hexText for the first eight bytes.
+func briefHex(b []byte) string {
+	const shown = 8
+	if len(b) > shown {
+		return hexText(b[:shown]) + " …"
+	}
+	return hexText(b)
+}

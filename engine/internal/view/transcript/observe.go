@@ -27,7 +27,13 @@ func (w *Writer) Observe(e event.Event) {
 	case event.RecordsQueued:
 		w.printPartitioning(what)
 	case event.ProduceHandled:
-		w.printResult(what)
+		if what.Edited.IsEdited {
+			w.printEditedResult(what)
+		} else {
+			w.printResult(what)
+		}
+	case event.FrameRefused:
+		w.printRefusedFrame(e.Broker, what)
 	case event.Starting:
 		if w.step.targets != nil { // or else the cluster is starting
 			w.Effects() // the requests that were lost as it stopped
@@ -64,6 +70,11 @@ func (w *Writer) logOf(e event.Event) *model.Log {
 func (w *Writer) observeMessage(m event.Message) {
 	switch body := m.Body.(type) {
 	case event.Produce:
+		if body.Edited.IsEdited && m.Request == 0 {
+			w.print("producer", sendsFrame, body.From, body.FrameSize)
+			w.step.refusedBatches = map[int]string{}
+			return
+		}
 		for i := 0; m.Request == 0 && m.Held == 0 && i < len(body.Batches); i++ {
 			w.printSending(w.attempt(body, i))
 		}

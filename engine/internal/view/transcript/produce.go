@@ -146,7 +146,9 @@ func (w *Writer) printDecision(r *attempt) {
 	if d.Kind == producer.Duplicate {
 		d.Base, d.Last = j.BaseOffset, j.LastOf
 	}
-	switch {
+	switch refusal := w.step.refusedBatches[r.ID]; {
+	case refusal != "":
+		w.printAt(at, "broker", verbatim, refusal)
 	case d.Kind.String() == r.Verdict():
 		w.printAt(at, "broker", verbatim, w.words.Decision(d))
 	case r.Reached == event.Assign:
@@ -211,6 +213,8 @@ func (w *Writer) printWrite(r *attempt) {
 // ack says what the producer has heard of a request.
 func (w *Writer) ack(r *attempt) string {
 	switch code := r.Err; {
+	case r.Edited.IsClosed:
+		return w.say(ackClosedUnasked)
 	case r.Acks == partition.AcksNone:
 		return w.say(ackUnasked)
 	case r.Delayed:
@@ -251,10 +255,16 @@ func refusesTransaction(code kerr.Code) bool {
 // printProduceEnded reports an acks=all request that has waited.
 func (w *Writer) printProduceEnded(e event.Produce) {
 	for _, r := range w.attempts(e) {
-		if w.printAt(r.log, "ack", ackOfBatch, r.label(), w.ack(r)); w.json {
+		if e.Edited.IsEdited {
+			w.printAt(r.log, "ack", ackOfEdited, w.ack(r))
+		} else {
+			w.printAt(r.log, "ack", ackOfBatch, r.label(), w.ack(r))
+		}
+		if w.json {
 			w.step.completed.Add(w.locate(r.batch.Partition, r.json()))
 		}
 	}
+	w.printEditedError(e)
 	if e.Crashed {
 		w.printCrash(w.model.Broker(e.Broker))
 	}

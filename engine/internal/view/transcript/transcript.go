@@ -60,6 +60,7 @@ type step struct {
 	kafkaNotes jsonenc.List
 
 	deduplicated    []*model.Partition // where a new batch was taken for a retry
+	refusedBatches  map[int]string     // of an edited frame: the line of each, by its ID
 	isResending     bool               // the JSON leaves out the records
 	allTransactions bool               // the JSON lists all transactional ids, changed or not
 
