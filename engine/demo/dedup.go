@@ -26,10 +26,15 @@ func init() {
 				Help: "also resend the batch whose ack is lost"},
 		},
 		position: 2,
-		run:      dedupDemo,
-		english:  dedupEnglish,
+		sections: append(
+			sectionsOn(dedupLog, "semantics", "window", "resend", "gap", "overflow", "restart"),
+			sectionsOn(smallLog, "limits", "transactions")...),
+		run:     dedupDemo,
+		english: dedupEnglish,
 	})
 }
+
+var dedupLog = log{dir: "idem", isIdempotent: true}
 
 // dedup is the state of chapter 7's demo: one producer on one partition.
 type dedup struct {
@@ -43,7 +48,7 @@ type dedup struct {
 
 // dedupDemo is chapter 7: the idempotent producer.
 func dedupDemo(e *env) []*Section {
-	d := newDedup(e, "idem", 0)
+	d := newDedup(e, dedupLog)
 	sections := []*Section{e.end(semanticsSection()), e.end(d.window())}
 	if e.o.Resend {
 		sections = append(sections, e.end(d.resend()))
@@ -52,12 +57,9 @@ func dedupDemo(e *env) []*Section {
 		e.end(d.limits()), e.end(transactionsSection()))
 }
 
-func newDedup(e *env, sub string, segmentBytes int64) *dedup {
-	c := e.start(sub, segmentBytes)
-	d := &dedup{env: e, node: c.Leader(), client: newClient(c),
-		batches: map[batch.Producer]sim.Outgoing{}}
-	e.story.skip() // the client's start: it is this demo that gives the batches their producer ids
-	return d
+func newDedup(e *env, l log) *dedup {
+	node, client := e.start(l)
+	return &dedup{env: e, node: node, client: client, batches: map[batch.Producer]sim.Outgoing{}}
 }
 
 // reopen restarts the broker. Correlation ids start again on the new connection.
@@ -75,7 +77,8 @@ func (d *dedup) send(pid int64, first, last int32) answer {
 func (d *dedup) sendWith(faults sim.Faults, pid int64, first, last int32) answer {
 	by := batch.Producer{ID: pid, BaseSequence: first}
 	if d.batches[by].ID == 0 {
-		d.batches[by] = d.client.Adopt(d.batch(by, int(last-first)+1, stateAcknowledged))
+		records := d.batch(by, int(last-first)+1, stateAcknowledged)
+		d.batches[by] = d.client.Adopt(records, partition.AcksLeader)
 	}
 	as := bySequences
 	if pid != d.o.PID { // a new process repeats the lost batch

@@ -12,6 +12,8 @@ const (
 	smallBatches      = 8
 )
 
+var smallLog = log{dir: "idem-256", segmentBytes: smallSegmentBytes, isIdempotent: true}
+
 // limits shows the two ends of deduplication: a new process, and an older segment.
 func (d *dedup) limits() *Section {
 	s := newSection("limits", "สองขอบที่การกันซ้ำไปไม่ถึง")
@@ -42,7 +44,7 @@ func (d *dedup) recordsAt(offset int64) []byte {
 
 // olderSegments restarts a log whose batches each have a segment of their own.
 func (d *dedup) olderSegments(s *Section) {
-	small := newDedup(d.env, "idem-256", smallSegmentBytes)
+	small := newDedup(d.env, smallLog)
 	for seq := range int32(smallBatches) {
 		small.append(d.o.PID, seq, seq)
 	}

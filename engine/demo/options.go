@@ -125,15 +125,19 @@ func (o Options) value(f Flag) any {
 // golden reports whether the options are those of the demo's golden files. Each language has such a
 // file, and neither the directory nor the story changes the text.
 func (s Spec) golden(o Options) bool {
-	var given []Set
+	want, err := s.Parse(s.goldenFlags())
+	want.Dir, want.English, want.Story = o.Dir, o.English, o.Story
+	return err == nil && want == o
+}
+
+// goldenFlags returns the flags that the demo's golden files were made with.
+func (s Spec) goldenFlags() (given []Set) {
 	for _, f := range s.Flags {
 		if f.Golden != "" {
 			given = append(given, Set{f.Name, f.Golden})
 		}
 	}
-	want, err := s.Parse(given)
-	want.Dir, want.English, want.Story = o.Dir, o.English, o.Story
-	return err == nil && want == o
+	return given
 }
 
 func seqRange(first, last int32) string {

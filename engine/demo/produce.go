@@ -25,30 +25,39 @@ func init() {
 				Golden: "true", Help: "also simulate a torn write, then truncate it in recovery"},
 		},
 		position: 1,
-		run:      produceDemo,
-		english:  produceEnglish,
+		sections: sectionsOn(produceLog, "frame", "header-v2", "length-check", "offsets", "acks",
+			"torn-tail"),
+		run:     produceDemo,
+		english: produceEnglish,
 	})
 }
 
+var produceLog = log{}
+
 // produceDemo is chapter 3. It follows a Produce request from its frame to its response.
 func produceDemo(e *env) []*Section {
-	c := e.start("", 0)
-	client := newClient(c)
-	e.story.skip() // the producer's start belongs to no section
-	sections := []*Section{e.end(frameSection(e)), e.end(headerSection(e)), e.end(lengthSection(c)),
-		e.end(offsetsSection(e, client, c.Leader())), e.end(acksSection(e, client, c.Leader()))}
+	node, client := e.start(produceLog)
+	sections := []*Section{
+		e.end(frameSection(e, client)),
+		e.end(headerSection(e)),
+		e.end(lengthSection(client)),
+		e.end(offsetsSection(e, client, node)),
+		e.end(acksSection(e, client, node)),
+	}
 	if e.o.TruncateTail {
-		sections = append(sections, e.end(tornSection(e, c, client)))
+		sections = append(sections, e.end(tornSection(e, client, node)))
 	}
 	return sections
 }
 
 // frameSection takes a frame apart that stands behind header v1: what its first bytes say.
-func frameSection(e *env) *Section {
+func frameSection(e *env, c *step.Producer) *Section {
+	const headerVersion = 1
 	body := request(firstCorrelationID, partition.AcksLeader,
-		e.batch(batch.NoProducer, 1, stateSent)).AppendPayload(nil, 1)
+		e.batch(batch.NoProducer, 1, stateSent)).AppendPayload(nil, headerVersion)
 	frame := wire.AppendFrame(nil, body)
 	e.bytes.Frame = frame
+	c.KeepFrame(frame, headerVersion)
 	route, err := wire.PeekRoute(frame)
 	must(err)
 	claim(int(route.Size) == len(body), "the frame length equals the payload size")
@@ -139,7 +148,7 @@ func headerSection(e *env) *Section {
 
 // lengthSection sends two frames whose length is wrong, each on a connection of its own,
 // and tells why the broker left it.
-func lengthSection(c *step.Cluster) *Section {
+func lengthSection(c *step.Producer) *Section {
 	const tooLong, announced, actual = wire.MaxFrameBytes + 1, 8, 3
 	s := newSection("length-check", "ตรวจความยาวก่อนจอง memory")
 	s.say("too-long", "frame ที่อ้างว่ายาว {size} byte ถูกปฏิเสธ · {error}",
@@ -152,7 +161,7 @@ func lengthSection(c *step.Cluster) *Section {
 
 // leftConnection sends a length and some bytes behind it, and gives the kind of error with
 // which the broker left the connection.
-func leftConnection(c *step.Cluster, size int32, actual int) string {
+func leftConnection(c *step.Producer, size int32, actual int) string {
 	kind := wire.KindName(c.SendBadFrame(size, actual))
 	claim(kind != "", "a frame with a wrong length is refused")
 	return kind
@@ -172,7 +181,7 @@ func offsetsSection(e *env, c *step.Producer, node *sim.Replica) *Section {
 		n := b + 2
 		records := e.batch(batch.NoProducer, n, stateAcknowledged)
 		e.story.nameBatches(byRow, b)
-		a := e.send(c, node, e.o.Acks, c.Adopt(records), sim.Faults{})
+		a := e.send(c, node, e.o.Acks, c.Adopt(records, e.o.Acks), sim.Faults{})
 		if b == 0 {
 			e.keep(records, a, node.Log())
 		}
@@ -210,7 +219,7 @@ func acksSection(e *env, c *step.Producer, node *sim.Replica) *Section {
 	}}
 	gateSays := ""
 	for i, acks := range []int16{partition.AcksNone, partition.AcksLeader, partition.AcksAll, 2} {
-		b := c.Adopt(e.batch(batch.NoProducer, 1, stateAcknowledged))
+		b := c.Adopt(e.batch(batch.NoProducer, 1, stateAcknowledged), acks)
 		if e.only == "" {
 			e.story.nameBatches(byAcks, int(acks))
 		} else { // the recovery demo only counts these batches

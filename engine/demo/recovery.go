@@ -6,6 +6,7 @@ func init() {
 		GoldenName: "recovery",
 		Summary:    "show recovery: truncate a torn tail, rebuild producer state",
 		position:   3,
+		sections:   []section{{"torn-tail", produceLog}, {"restart", dedupLog}},
 		run:        recoveryDemo,
 		english:    mergeTranslations(produceEnglish, dedupEnglish),
 	})
@@ -21,7 +22,7 @@ func recoveryDemo(e *env) []*Section {
 
 	dedup := e.nested("", "dedup", "restart")
 	defer func() { e.open = append(e.open, dedup.open...) }()
-	d := newDedup(dedup, "idem", 0)
+	d := newDedup(dedup, dedupLog)
 	d.window()
 	d.gap()
 	d.end(d.overflow())

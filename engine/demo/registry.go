@@ -14,14 +14,30 @@ type Spec struct {
 	GoldenName string   // the name of its golden files, without ".txt"
 	Summary    string   // one line for help
 	Flags      []Flag
+	Sections   []string // the IDs of all its sections in order, with those that a flag adds
 }
 
 // definition is everything that there is to know about a demo.
 type definition struct {
-	Spec         // with the demo's own flags; register adds the common ones
+	Spec         // with the demo's own flags; register adds the common ones, and the Sections
 	position int // in every list of demos, counted from 1
+	sections []section
 	run      func(*env) []*Section
 	english  translation
+}
+
+// section is a point at which a scenario can take a demo over.
+type section struct {
+	id  string
+	log log // the one that the demo has started last, when the section ends
+}
+
+// sectionsOn returns sections that all end on one log.
+func sectionsOn(l log, ids ...string) (all []section) {
+	for _, id := range ids {
+		all = append(all, section{id, l})
+	}
+	return all
 }
 
 // MaxNowMs is the largest clock value that the demos take.
@@ -45,6 +61,9 @@ var definitions []definition
 // register adds a demo to the table. Each demo's file calls it from an init function.
 func register(d definition) {
 	d.Flags = slices.Concat(d.Flags, commonFlags)
+	for _, s := range d.sections {
+		d.Sections = append(d.Sections, s.id)
+	}
 	definitions = append(definitions, d)
 	slices.SortStableFunc(definitions, func(a, b definition) int {
 		return cmp.Compare(a.position, b.position)

@@ -45,8 +45,8 @@ func request(correlationID int32, acks int16, records []byte) *wire.BatchRequest
 }
 
 // newClient returns a producer as the demos' events and frames show it.
-func newClient(c *step.Cluster) *step.Producer {
-	p := c.NewProducer("", partition.AcksLeader, false)
+func newClient(c *step.Cluster, name string) *step.Producer {
+	p := c.NewProducer(name, partition.AcksLeader, false)
 	p.NextCorrelationID = firstCorrelationID
 	return p
 }

@@ -25,8 +25,7 @@ func TornLog() (log, next []byte, err error) {
 		return nil, nil, err
 	}
 	err = catchAbort(func() {
-		c := e.start("", 0)
-		client, node := newClient(c), c.Leader()
+		node, client := e.start(produceLog)
 		offsetsSection(e, client, node)
 		acksSection(e, client, node)
 		e.tear(node)
@@ -38,33 +37,32 @@ func TornLog() (log, next []byte, err error) {
 }
 
 // tornSection stops the broker, tears its log, starts it again and cuts the tail.
-func tornSection(e *env, c *step.Cluster, client *step.Producer) *Section {
-	node := c.Leader()
-	file, before := node.Log().ActiveFile()
+func tornSection(e *env, client *step.Producer, node *sim.Replica) *Section {
+	before := fileSize(node)
 	end := node.Log().LogEnd()
 	part := e.tear(node)
-	torn := e.fileSize(file)
+	torn := fileSize(node)
 	s := newSection("torn-tail", "ท้าย file ที่ขาด · ตัดทิ้งถึง batch ที่ครบตัวสุดท้าย")
 	s.say("before", "ก่อนทำให้เสีย  {bytes} byte", before)
 	s.say("torn", "ต่อท้ายครึ่ง batch  {tornBytes} byte → {bytes} byte", part, torn)
 
 	must(node.Start())
-	p, still := node.Log(), e.fileSize(file)
+	p, still := node.Log(), fileSize(node)
 	claim(still == torn && p.LogEnd() == end && p.TornBytes() == int64(part),
 		"opening finds the log end and leaves the file unchanged")
 	s.say("reopened", "เปิดใหม่ · log end offset ที่อ่านได้ {logEnd}", p.LogEnd())
 	s.say("still-long", "แต่ file ยังยาว {bytes} byte · O_APPEND เขียนที่ท้าย file จริง", still)
 	s.say("why-cut", "ไม่ใช่ที่ท้ายส่วนที่ครบ · ถ้าไม่ตัดทิ้ง batch ถัดไปจะไปนั่งหลังขยะ")
-	s.cut(e, node, client, file)
+	s.cut(e, node, client)
 	return s
 }
 
 // cut truncates the tail, tells what was found, and produces one batch more.
-func (s *Section) cut(e *env, node *sim.Replica, client *step.Producer, file string) {
+func (s *Section) cut(e *env, node *sim.Replica, client *step.Producer) {
 	p := node.Log()
 	r, err := p.TruncateTail()
 	must(err)
-	after, end := e.fileSize(file), p.LogEnd()
+	after, end := fileSize(node), p.LogEnd()
 	claim(after == r.Kept && r.Dropped > 0 && (!r.HasLast || r.LastOffset == end-1),
 		"the file is truncated after its last complete batch")
 	s.say("scanned", "scan ไป {batches} batch", r.Batches)
@@ -78,7 +76,8 @@ func (s *Section) cut(e *env, node *sim.Replica, client *step.Producer, file str
 
 	client.NextCorrelationID = firstCorrelationID // it has a new connection
 	e.story.nameBatches(asNext, 0)
-	a := e.send(client, node, partition.AcksLeader, client.Adopt(e.next()), sim.Faults{})
+	next := client.Adopt(e.next(), partition.AcksLeader)
+	a := e.send(client, node, partition.AcksLeader, next, sim.Faults{})
 	a.claim(a.code == kerr.None && a.base == end, "the next batch begins where the log ends")
 	s.say("appendable", "เขียนต่อได้ที่ offset {offset} · ไม่มีรูโหว่คั่นกลาง", a.base)
 	s.say("kafka-rule", "Kafka ใช้กฎเดียวกัน: ขนาดบวกตำแหน่งต้องไม่เกินความยาว file และ CRC ต้องตรง")
@@ -98,8 +97,9 @@ func (e *env) tear(node *sim.Replica) int {
 	return len(part)
 }
 
-func (e *env) fileSize(name string) int64 {
-	st, err := e.fs.Stat(name)
+// fileSize returns the size of the log's last segment, as its directory lists it.
+func fileSize(node *sim.Replica) int64 {
+	all, err := node.Segments()
 	must(err)
-	return st.Size
+	return all[len(all)-1].Size
 }

@@ -126,6 +126,9 @@ var orAlterTopic = message{"; to change a topic here, write topic NAME {0}",
 
 // lateConfig returns the error for a config line that follows another command.
 func (p *Parser) lateConfig(c *Command) *Error {
+	if p.hasDemo {
+		return p.fail(c.Column, errDemoAndConfig)
+	}
 	err := p.fail(c.Column, errLateConfig)
 	first := c.Values[0]
 	if p.mode == kafkaMode && first.setting.Topic {

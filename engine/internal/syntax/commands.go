@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 
+	"kaenlog/engine/demo"
 	"kaenlog/engine/internal/event"
 )
 
@@ -69,6 +70,15 @@ var specs = []spec{
 		name: "config", check: checkConfig, settings: settings,
 		summary: message{"set up the brokers, before any other command",
 			"ตั้งค่า broker ต้องมาก่อนคำสั่งอื่น"},
+	},
+	{
+		name: "demo", mode: stepMode, check: checkDemo,
+		args: demoArg(), options: demoOptions(demo.Specs()...),
+		summary: message{"as the first command: run a demo, and continue on its broker",
+			"ใช้เป็นคำสั่งแรก: รัน demo แล้วทำต่อบน broker ของ demo นั้น"},
+		samples:      []string{"demo produce"},
+		isDeliberate: true,
+		startsClient: true,
 	},
 	{
 		name: "topic", check: checkTopic, settings: topicSettings,

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/demo"
 	"kaenlog/engine/internal/text/literal"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/text/textfmt"
@@ -59,7 +60,9 @@ func (p *Parser) Help(name string) string {
 			table.Add(c.args[0].name, l.say(useRule))
 		}
 		for _, p := range slices.Concat(c.settings, c.options) {
-			if p.kind != kindSwitch {
+			if p.kind == kindSection {
+				addSections(&table, l)
+			} else if p.kind != kindSwitch {
 				table.Add(p.name, p.usage(l))
 			}
 		}
@@ -101,6 +104,11 @@ func (n Names) candidates(m Mode, before []string, last string) (all []string) {
 		m = kafkaMode
 	}
 	c = c.in(m)
+	if c.name == "demo" && len(before) > 1 {
+		if d, ok := demo.SpecOf(before[1]); ok {
+			c.options = optionsOfDemo(d)
+		}
+	}
 	if p := findParam(c.options, before[len(before)-1]); p != nil && p.kind != kindSwitch {
 		return n.choices(p, "")
 	}

@@ -184,7 +184,7 @@ var instead = map[string]message{
 	"poll": consumersAct, "process": consumersAct, "commit": consumersAct,
 	"retain": brokersClean, "compact": brokersClean,
 	"--seq": producersNumber, "--epoch": producersNumber,
-	"request": onlyStepMode,
+	"demo": onlyStepMode, "request": onlyStepMode,
 	"--delay": delayByFault, "deliver": delayByFault,
 	"resend": {"the producer retries by itself, so write wait 1s, or send the record again",
 		"producer จะ retry เอง ให้เขียน wait 1s หรือ send record นั้นอีกครั้ง"},

@@ -26,6 +26,7 @@ const (
 	kindAcks
 	kindChoice
 	kindDuration
+	kindRange
 	kindSetting
 
 	// Only the language has these.
@@ -42,6 +43,7 @@ const (
 	kindValue // of one record
 	kindRate
 	kindFault
+	kindSection   // of a demo
 	kindBytesAt   // POS=HEX
 	kindPositions // POS or POS..LAST
 )
@@ -71,7 +73,7 @@ type param struct {
 	kind        kind
 	hint        string    // what help shows for an option's value; for kindChoice, the choices
 	placeholder string    // what the synopsis shows instead of long choices
-	min, max    int64     // for kindInt and kindSize; max 0 is no limit
+	min, max    int64     // for kindInt, kindSize and kindRange; for the first two, max 0 is no limit
 	optional    bool      // for an argument
 	setting     *meta.Key // for kindSetting
 	mode        Mode      // if only one has it
@@ -94,6 +96,8 @@ func (p *param) spec() option.Spec {
 		return option.Spec{Kind: option.KindChoice, Choices: verdicts}
 	case kindDuration:
 		return option.Spec{Kind: option.KindDuration, Max: meta.MaxScenarioMs}
+	case kindRange:
+		return option.Spec{Kind: option.KindRange, Min: p.min, Max: p.max}
 	case kindSetting:
 		return p.setting.Spec
 	}
@@ -120,6 +124,8 @@ func (p *param) read(w word) (v Value, ok bool) {
 		v.N, v.Text, ok = readRate(text)
 	case kindFault:
 		v.Data, v.Text, ok = []byte(text), ruleText(text), true // see checkFault
+	case kindSection:
+		v.Text, ok = option.Fold(text), true // see checkDemo
 	case kindBytesAt:
 		ok = v.readBytesAt(text)
 	case kindPositions:
@@ -219,6 +225,8 @@ func (p *param) usage(l language) string {
 		return l.say(useValue)
 	case kindRate:
 		return l.say(useRate)
+	case kindSection:
+		return l.say(useSection)
 	case kindBytesAt:
 		return l.say(useBytesAt)
 	case kindPositions:

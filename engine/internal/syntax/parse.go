@@ -21,6 +21,7 @@ type Parser struct {
 	line     int
 	commands int
 	started  bool   // a command other than config has been read
+	hasDemo  bool   // that command was demo
 	hasGroup bool   // a command has named a group
 	letters  string // the consumers whose name is one letter, as a broker's is
 
@@ -228,7 +229,8 @@ var (
 		"--auto-commit"}
 	twoDashOptions = []string{"--delay", "--transactional", "--id", "--isolation", "--to", "--sms",
 		"--any-order", "--keys", "--rate", "--commit", "--blank", "--controller", "--preferred",
-		"--fail-on", "--on-error", "--set", "--insert", "--remove"}
+		"--fail-on", "--on-error", "--set", "--insert", "--remove", "--until", "--batches", "--pid",
+		"--now-ms"}
 )
 
 // option reads an option and its value, and returns the words after them.

@@ -20,6 +20,7 @@ var synonyms = map[string]string{
 	"group": "consumer NAME --group G", "transaction": "txn", "begin": "txn begin",
 	"abort": "txn abort", "rollback": "txn abort", "status": "show",
 	"unplug": "crash", "disconnect": "isolate", "run": "wait", "reset": "seek",
+	"produce-demo": "demo produce", "dedup-demo": "demo dedup", "recovery-demo": "demo recovery",
 
 	"--partitions":       "topic NAME partitions=N",
 	"--isolation-level":  "--isolation read_committed",

@@ -6,10 +6,12 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/takeover"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/kafkanote"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/story"
 	"kaenlog/engine/internal/view/transcript"
 )
 
@@ -27,8 +29,10 @@ type runner struct {
 	model   *model.Model
 	out     *transcript.Writer // nil if nobody watches, as is watcher
 	watcher *kafkanote.Watcher
+	story   *story.Story // nil without Options.Story
 
-	given  meta.Given // by config
+	given  meta.Given    // by config
+	demo   takeover.Plan // of the command demo
 	config sim.Config
 
 	// These are nil until the first command after config.

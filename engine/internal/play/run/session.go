@@ -83,10 +83,9 @@ type Session struct {
 	KafkaNotes []KafkaNote
 
 	options  Options
-	story    *story.Story // nil without Options.Story
-	commands []*command   // that have run, for replay
-	rejected bool         // nothing has run, because of Errors
-	exceeded *Error       // the limit that has ended the session
+	commands []*command // that have run, for replay
+	rejected bool       // nothing has run, because of Errors
+	exceeded *Error     // the limit that has ended the session
 
 	progress    progress
 	beforeLast  senders // before the last command
@@ -253,6 +252,11 @@ func (s *Session) finish(c *command, part story.Part) *Error {
 func (s *Session) execute(c *command) *Error {
 	if c.Name() == "config" {
 		return s.configure(c)
+	}
+	if c.Name() == "demo" {
+		if err := s.configureForDemo(c); err != nil {
+			return err
+		}
 	}
 	if err := s.start(); err != nil {
 		return s.failure(c, err)

@@ -33,6 +33,7 @@ func (s *stepMode) start() error {
 
 func (s *stepMode) actions() map[string]action {
 	return map[string]action{
+		"demo":   {run: s.takeOver},
 		"topic":  {run: s.topic, ready: s.canChangeTopic},
 		"wait":   {run: s.wait},
 		"expect": {run: s.expectBy(stepExpectations), ready: s.canExpect},

@@ -157,3 +157,13 @@ func (c *Cluster) Poll() (err error) {
 	c.answerEndedFetches()
 	return err
 }
+
+// SetTooFewReplicas changes that setting of Config.Demo, also for the brokers that are running.
+func (c *Cluster) SetTooFewReplicas(on bool) {
+	c.cfg.Demo.TooFewReplicas = on
+	for _, n := range c.nodes {
+		if n.Up() {
+			n.broker.SetTooFewReplicas(on)
+		}
+	}
+}

@@ -30,7 +30,7 @@ func newProducer(c *step.Cluster, idempotent bool) *step.Producer {
 func send(t *testing.T, c *step.Cluster, p *step.Producer, acks int16, f sim.Faults) *sim.Batch {
 	t.Helper()
 	b, err := p.NextBatch(c.Leader().Partition, []batch.NewRecord{{Value: []byte("v")}})
-	r, sendErr := p.SendBatch(p.Adopt(b), acks, f)
+	r, sendErr := p.SendBatch(p.Adopt(b, acks), acks, f)
 	if err = errors.Join(err, sendErr); err != nil {
 		t.Fatal(err)
 	}

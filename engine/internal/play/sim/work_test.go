@@ -34,11 +34,11 @@ func TestRecordsCountWhenTheyAreSentAndSkipped(t *testing.T) {
 	c := started(t, sim.Config{})
 	producer, p := newProducer(c, true), c.Leader().Partition
 	b, errBatch := producer.NextBatch(p, make([]batch.NewRecord, count))
-	_, errSend := producer.SendBatch(producer.Adopt(b), partition.AcksLeader, sim.Faults{})
+	_, errSend := producer.SendBatch(producer.Adopt(b, 1), partition.AcksLeader, sim.Faults{})
 	if err := errors.Join(errBatch, errSend); err != nil {
 		t.Fatal(err)
 	}
-	resend := func() { producer.SendBatch(producer.Adopt(b), partition.AcksLeader, sim.Faults{}) }
+	resend := func() { producer.SendBatch(producer.Adopt(b, 1), partition.AcksLeader, sim.Faults{}) }
 	fetchLast := func() { c.Fetch(p, event.Fetch{Offset: count - 1, MaxBytes: 1}) }
 	for _, tc := range []struct {
 		name string
@@ -62,7 +62,7 @@ func TestFetchesThatEndTogetherStopReadingAtTheLimit(t *testing.T) {
 	c := started(t, sim.Config{MaxOperations: limit})
 	producer, p := newProducer(c, false), c.Leader().Partition
 	b, errBatch := producer.NextBatch(p, []batch.NewRecord{{Value: make([]byte, size)}})
-	_, errSend := producer.SendBatch(producer.Adopt(b), partition.AcksLeader, sim.Faults{})
+	_, errSend := producer.SendBatch(producer.Adopt(b, 1), partition.AcksLeader, sim.Faults{})
 	fetches := make([]*sim.Fetch, 100)
 	for i := range fetches {
 		fetches[i] = c.Fetch(p, event.Fetch{MinBytes: 2 * size, MaxBytes: 2 * size, MaxWaitMs: 1})

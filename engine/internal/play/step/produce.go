@@ -172,16 +172,15 @@ func (p *produce) respond(frame []byte) {
 // the Leader, and closes it.
 //
 // Errors: sim.ErrDown; why the broker could not read a request from the bytes.
-func (c *Cluster) SendBadFrame(size int32, actual int) error {
-	n := c.Leader().Node
+func (c *Producer) SendBadFrame(size int32, actual int) error {
+	n := c.cluster.Leader().Node
 	if !n.Up() {
 		return sim.ErrDown
 	}
 	data := append(binary.BigEndian.AppendUint32(nil, uint32(size)), make([]byte, actual)...)
-	p := c.newProduce(&sim.Request{Node: n, Frame: data, FrameSize: len(data)})
-	from := event.Actor{Role: event.ProducerRole}
+	p := c.cluster.newProduce(&sim.Request{From: c.Name, Node: n, Frame: data, FrameSize: len(data)})
 	body := p.Body()
 	body.ClaimedSize = size
-	p.Sent = c.Request(from, n.Actor(), nil, event.Delivered, body)
+	p.Sent = c.cluster.Request(c.Actor(), n.Actor(), nil, event.Delivered, body)
 	return n.NewStream().Receive(p.Request)
 }

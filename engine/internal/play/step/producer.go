@@ -1,6 +1,8 @@
 package step
 
 import (
+	"slices"
+
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/client"
@@ -55,16 +57,35 @@ func (c *Producer) initProducerID() int64 {
 	return id
 }
 
-// Adopt makes any bytes a batch for partition 0 of sim.Topic, for a demo that encodes its own.
-func (c *Producer) Adopt(data []byte) sim.Outgoing {
-	return c.adopt(c.cluster.Leader().Partition, data, event.BatchCreated{})
+// Adopt makes any bytes a batch for partition 0 of sim.Topic, for a demo that encodes its own. The
+// batch becomes one of Sends, which Transmit repeats with these acks.
+func (c *Producer) Adopt(data []byte, acks int16) sim.Outgoing {
+	p := c.cluster.Leader().Partition
+	s := &Send{Number: len(c.cluster.sends) + 1, From: c.Name, Acks: acks}
+	b, records := c.adopt(p, data, event.BatchCreated{Send: s.Number})
+	s.Batches, s.Placed = []sim.Outgoing{b}, slices.Repeat([]*meta.Partition{p}, records)
+	c.cluster.sends = append(c.cluster.sends, s)
+	return b
 }
 
-// adopt registers a batch that the producer has not encoded itself, with its records.
-func (c *Producer) adopt(p *meta.Partition, data []byte, created event.BatchCreated) sim.Outgoing {
+// ContinueAs gives the producer the id of the batches that it has adopted, and the sequence that the
+// Leader expects next. No other producer gets that id.
+func (c *Producer) ContinueAs(id int64) {
+	leader := c.cluster.Leader()
+	c.ID, c.Epoch = id, 0
+	if w, ok := leader.Log().Window(id); ok {
+		c.Sequences[leader.Partition] = w.Expected()
+	}
+	c.cluster.Metadata().ProducerIDs.Exclude(id)
+	c.ReportState()
+}
+
+// adopt registers a batch that the producer has not encoded itself, and counts its records.
+func (c *Producer) adopt(p *meta.Partition, data []byte,
+	created event.BatchCreated) (_ sim.Outgoing, records int) {
 	b, err := batch.ParseProduced(data)
 	if err != nil {
-		return c.Register(p, data, created)
+		return c.Register(p, data, created), 0
 	}
 	var queued event.RecordsQueued
 	for it := b.Records(); it.Next(); {
@@ -74,7 +95,7 @@ func (c *Producer) adopt(p *meta.Partition, data []byte, created event.BatchCrea
 		created.TimesMs = append(created.TimesMs, b.TimestampOf(it.Record()))
 	}
 	c.cluster.Emit(nil, queued)
-	return c.Register(p, data, created)
+	return c.Register(p, data, created), len(created.Records)
 }
 
 // SendBatch sends one batch outside any transaction. If its request is still Pending, a later

@@ -87,6 +87,9 @@ type Demo struct {
 	TooFewReplicas bool // every acks=all request fails after the append, as chapter 3 teaches
 }
 
+// SetTooFewReplicas changes that setting of Config.Demo. No other call may be in progress.
+func (b *Broker) SetTooFewReplicas(on bool) { b.cfg.Demo.TooFewReplicas = on }
+
 // Broker is a running broker.
 //
 // Concurrency: a broker without followers may be called from many goroutines, and locks each

@@ -36,6 +36,7 @@ type ProducerIDs struct {
 
 	mu        sync.Mutex
 	free, end int64 // the rest of the reserved block
+	excluded  int64 // see Exclude
 }
 
 // Load continues the ids of a data root, and stores the later ones there.
@@ -62,6 +63,21 @@ func (p *ProducerIDs) Load(fsys vfs.FS, root string) error {
 func (p *ProducerIDs) Next(nowMs int64) (int64, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	id, err := p.next(nowMs)
+	if err == nil && id == p.excluded {
+		return p.next(nowMs)
+	}
+	return id, err
+}
+
+// Exclude keeps Next from returning the one id that a demo has chosen for its own producer.
+func (p *ProducerIDs) Exclude(id int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.excluded = id
+}
+
+func (p *ProducerIDs) next(nowMs int64) (int64, error) {
 	if p.free == p.end {
 		start := max(p.end, FirstProducerID)
 		if p.fs != nil {

@@ -16,6 +16,8 @@ import (
 type BatchName struct {
 	InSentence narration.Message
 	InPicture  narration.Message // on its messages, and on each of its cells
+
+	isNumbered bool // a batch without sequence numbers is called by the number that resend takes
 }
 
 // demoBatch is a BatchName in the story's language, for one batch.
@@ -28,6 +30,35 @@ type demoBatch struct {
 // NameBatches sets what the story calls the new batches from now on.
 func (s *Story) NameBatches(name BatchName) { s.namer.given = &name }
 
+// BeginDemo comes before the events of a demo that a scenario takes over. The Story may be nil.
+func (s *Story) BeginDemo() {
+	if s != nil {
+		s.NameBatches(BatchName{isNumbered: true})
+	}
+}
+
+// EndDemo makes the demo's events a part of the setup, and adds one entry in their place. Later
+// records have their usual names. The Story may be nil.
+func (s *Story) EndDemo(name, section string) {
+	if !s.hasRoom() {
+		return
+	}
+	s.namer.given = nil
+	s.cluster.logs.settle()
+	setup := s.timeline.mergeIntoSetup()
+	s.timeline.clearCauses()
+	p := s.cluster.model.Producer("")
+	app := s.actors.find(event.Actor{Role: event.ProducerRole, Name: p.Name})
+	s.cluster.producerRows.setID(setup, app, p.ID) // it may have sent no batch yet
+
+	e := s.timeline.add("setup", s.actors.broker(0))
+	e.label = "demo"
+	e.text = s.words.say(
+		"The {0} demo has run to the end of its section {1}, and this is its broker.",
+		"demo {0} รันจนจบหัวข้อ {1} แล้ว และนี่คือ broker ที่ demo ทิ้งไว้",
+		name, section)
+}
+
 // nameAsGiven names a record of a demo.
 func (n *recordNamer) nameAsGiven(r *record) {
 	b := &demoBatch{}
@@ -38,6 +69,10 @@ func (n *recordNamer) nameAsGiven(r *record) {
 	}
 	name := n.words.Format(n.given.InSentence)
 	label := n.words.Format(n.given.InPicture)
+	if n.given.isNumbered && own == "" {
+		name = "batch " + itoa(int64(r.Batch.Send))
+		label = name
+	}
 	b.name = cmp.Or(name, b.sequences)
 	b.label = cmp.Or(label, b.sequences)
 	r.demo = b

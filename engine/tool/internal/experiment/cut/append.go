@@ -88,7 +88,7 @@ func (a *Appended) write(c *step.Cluster) error {
 	}
 	_, a.New.Pos = p.ActiveFile()
 	sender := c.NewProducer("", partition.AcksLeader, false)
-	r, err := sender.SendBatch(sender.Adopt(next), sender.Acks, sim.Faults{})
+	r, err := sender.SendBatch(sender.Adopt(next, sender.Acks), sender.Acks, sim.Faults{})
 	if err != nil {
 		return err
 	}

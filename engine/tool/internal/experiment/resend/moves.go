@@ -102,7 +102,8 @@ func (t *player) send(step *Step) error {
 	}
 	sent := &t.story.Batches[step.Batch-1]
 	step.FirstSeq, step.LastSeq = sent.FirstSeq, sent.LastSeq
-	r, err := t.client.SendBatch(t.client.Adopt(t.batches[step.Batch-1]), partition.AcksLeader,
+	b := t.client.Adopt(t.batches[step.Batch-1], partition.AcksLeader)
+	r, err := t.client.SendBatch(b, partition.AcksLeader,
 		sim.Faults{DropRequest: step.Kind == LoseRequest, DropAck: step.Kind == LoseAck})
 	if err != nil {
 		return err
