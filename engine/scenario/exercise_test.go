@@ -18,6 +18,12 @@ func TestCheckFindsTheProblemsOfAnExercise(t *testing.T) {
 		{Exercise{Setup: lostAck, Goal: twice, Solution: "resend 1\nshow log", Commands: "resend"}, nil},
 		{Exercise{Goal: "expect acknowledged-lost=tea", Solution: "config fsync=off\nsend tea\ncrash"},
 			nil},
+		{Exercise{Setup: "send tea --drop request", Goal: "expect log=sea", Commands: "request",
+			Solution: "request --set 125=73 --set 75=dcb86ecc"}, nil},
+		{Exercise{Setup: "send tea --drop request", Goal: "expect error=CLOSED",
+			Solution: "request --set 0=7f"}, nil},
+		{Exercise{Setup: "demo dedup --until resend", Goal: "expect verdict=DUPLICATE base-offset=4",
+			Solution: "resend 3"}, nil},
 
 		{Exercise{Commands: "retry"}, []string{`commands:1 commands has "retry"`}},
 		{Exercise{Setup: "send a\nsned b", Script: "x"}, []string{"setup:2 the setup fails: unknown"}},

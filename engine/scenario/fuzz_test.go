@@ -33,6 +33,8 @@ func FuzzPlay(f *testing.F) {
 			"--on-error dead-letter partition.assignment.strategy=roundrobin,range; wait 9s; kill app; " +
 			"topic orders min.insync.replicas=2; expect coordinator=C",
 		fenced + "send a --from till --delay; txn commit --from till; deliver; show transactions",
+		"demo dedup --until gap --seq 2..3; resend 2; show frame; request --set 30=00 --remove 99..101",
+		"demo produce --until frame; request --insert 27=00 --set 3=bb; request --set 3=ff; wait 1m",
 		version1 + unmarked + "txn begin; send a; restart B; heal; wait 2m; show log; " + isolated,
 		pendingOffset + "consumer c --isolation read_committed; poll; process --to orders --sms; " +
 			"txn abort --crash-after marker; expect markers= readable=a txn-state=Empty"} {

@@ -406,6 +406,8 @@ export interface PlaygroundAnswer extends Omit<PlayResult, "steps"> {
   controls: {
     /** the switches that are on */
     on: string[];
+    /** the switches that cannot move, because the script begins with `demo` */
+    locked: string[];
     /** the records and options of the last send line */
     records: string;
     /** the last one is the state after the script */

@@ -5,13 +5,24 @@ import "kaenlog/engine/kerr"
 // FrameRefused is a broker that does not take an edited frame, or one partition's part of it.
 type FrameRefused struct {
 	Outcome FrameOutcome
-	Why     *kerr.Error // as the frame's reader, the decoder or the log has put it
-	Batch   int         // the ID of the batch; 0 if the bytes are no valid batch for a partition
+	Why     FrameFault
+	Batch   int // the ID of the batch; 0 if the bytes are no valid batch for a partition
 
 	// Where the fault is in the unedited frame, and the name of that field in package layout. Behind
 	// the last byte, Field is "".
 	Pos   int
 	Field string
+}
+
+// FrameFault is the kerr.Error of the frame's reader, the decoder or the log, without its position.
+type FrameFault struct {
+	Code                       kerr.Code
+	Msg, Field, Found, Allowed string
+}
+
+// FrameFaultOf returns the facts of an error.
+func FrameFaultOf(e *kerr.Error) FrameFault {
+	return FrameFault{Code: e.Code, Msg: e.Msg, Field: e.Field, Found: e.Found, Allowed: e.Allowed}
 }
 
 // FrameOutcome is what a broker does about a frame that it does not take.

@@ -21,6 +21,8 @@ var (
 		"demo ต้องเป็นคำสั่งแรก เพราะ demo เป็นคนเปิด broker เอง"}
 	errDemoAndConfig = message{"demo sets up the broker itself, so remove either demo or config",
 		"demo ตั้งค่า broker เอง ให้ลบ demo หรือ config ออกอย่างใดอย่างหนึ่ง"}
+	errAlwaysRuns = message{"demo always runs the section that {0} adds, so remove {0}",
+		"demo รันหัวข้อที่ {0} เพิ่มให้อยู่แล้ว ให้ลบ {0} ออก"}
 	errNotOfDemo = message{"{0} is not an option of demo {1}: use {2}",
 		"{0} ไม่ใช่ option ของ demo {1} ให้ใช้ {2}"}
 )
@@ -47,6 +49,14 @@ func demoOptions(demos ...demo.Spec) []param {
 		}
 	}
 	return all
+}
+
+// addsSection reports whether an option is a demo's switch on the command line, such as --resend.
+func addsSection(name string) bool {
+	return slices.ContainsFunc(demo.Specs(), func(d demo.Spec) bool {
+		f, _ := d.FlagOf(strings.TrimPrefix(name, "--"))
+		return f.Kind == demo.KindBool && f.Golden != ""
+	})
 }
 
 func flagOption(f demo.Flag) param {

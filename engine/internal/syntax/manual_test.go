@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"kaenlog/engine/demo"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/scripts/check/doctable"
@@ -46,6 +47,12 @@ func TestManualTables(t *testing.T) {
 		clients.Add(doctable.Code(name), doctable.Code(all...))
 	}
 	tables["client-setting"] = clients
+	demos := &doctable.Table{{"demo", "sections, for `--until`", "other options"}}
+	for _, d := range demo.Specs() {
+		others := names(optionsOfDemo(d)[1:])
+		demos.Add(doctable.Code(d.Name), doctable.Code(d.Sections...), doctable.Code(others...))
+	}
+	tables["demo"] = demos
 	for kind, table := range tables {
 		doctable.Check(t, "scenario-reference.md", kind+"s", table.String())
 	}

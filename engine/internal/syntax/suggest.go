@@ -167,6 +167,9 @@ func (p *Parser) unknownOption(c *Command, w word) *Error {
 	if option.Fold(w.text()) == onOption.name && findParam(c.args, brokerArg.name) != nil {
 		return p.fail(w.column(), errNoOn, c.name)
 	}
+	if c.name == "demo" && addsSection(option.Fold(w.text())) {
+		return p.fail(w.column(), errAlwaysRuns, option.Fold(w.text()))
+	}
 	for i := range specs {
 		if s := specs[i].in(p.mode); p.mode.has(s.mode) &&
 			findParam(s.options, option.Fold(w.text())) != nil {

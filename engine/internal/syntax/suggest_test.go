@@ -8,7 +8,7 @@ import (
 )
 
 func TestTheCommandsAreListedAtMostOnce(t *testing.T) {
-	const list, noScript = "use config, topic", "does not look like a script"
+	const list, noScript = "use config, demo, topic", "does not look like a script"
 	for _, c := range []struct {
 		text, first string
 		errors      int

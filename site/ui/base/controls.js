@@ -24,10 +24,11 @@ export function button(label, action, { disabled = false, isSingle = false, ...p
  * @param {Child} label
  * @param {boolean} checked
  * @param {(checked: boolean) => void} set
+ * @param {object} [props] of the checkbox
  */
-export function toggle(label, checked, set) {
+export function toggle(label, checked, set, props) {
   return h("label", { class: "toggle" },
-    h("input", { type: "checkbox", role: "switch", checked,
+    h("input", { type: "checkbox", role: "switch", checked, ...props,
       onchange: (/** @type {any} */ event) => set(event.target.checked) }), label);
 }
 

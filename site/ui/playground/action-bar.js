@@ -224,10 +224,14 @@ export class ActionBar {
    */
   switchFor(name) {
     const { session } = this.#parts;
+    // Like a button, a locked switch takes a press, and the engine then says why it stays.
+    const isLocked = (session.answer ?? session.shown)?.controls.locked.includes(name) ?? false;
     const last = session.presses.findLast((each) => each.edit === "switch" && each.name === name);
-    const isOn = last?.edit === "switch" ? last.on : this.described?.on.includes(name) ?? false;
+    const isOn = last?.edit === "switch" && !isLocked ? last.on
+      : this.described?.on.includes(name) ?? false;
     return toggle(this.t(`play.${name}`), isOn,
-      (checked) => session.press({ edit: "switch", name, on: checked }));
+      (checked) => session.press({ edit: "switch", name, on: checked }),
+      { "aria-disabled": isLocked });
   }
 
   /**

@@ -73,11 +73,10 @@ func (b Broker) needsHealing() bool { return b.Isolated || b.Slow }
 
 // Script is what the controls need to know about the commands so far.
 type Script struct {
-	sends    int      // send lines
-	hasBatch bool     // there is a send or a delete
-	keys     []string // the first few that were sent, without quotes
-	lastKey  string
-	loops    map[string]string // see Loop
+	sends   int      // send lines
+	keys    []string // the first few that were sent, without quotes
+	lastKey string
+	loops   map[string]string // see Loop
 
 	lastProducer *syntax.Command
 	lastFailing  *syntax.Command            // the last consumer command with --fail-on
@@ -108,7 +107,7 @@ func (s *Script) Read(c *syntax.Command) {
 	}
 	for _, record := range c.Batch {
 		key := string(record.Key)
-		if s.hasBatch = true; record.Key != nil {
+		if record.Key != nil {
 			s.lastKey = key
 		}
 		if c.Name() == "send" && len(s.keys) < len(tables) && isBare(key) &&

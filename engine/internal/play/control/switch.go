@@ -3,6 +3,7 @@ package control
 import (
 	"slices"
 
+	"kaenlog/engine/internal/play/takeover"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/syntax"
 )
@@ -11,10 +12,28 @@ import (
 type option struct {
 	isOn func(lines []syntax.Line) bool
 	set  func(lines []syntax.Line, isOn bool) []syntax.Line
+
+	comesFirst bool // it must hold from the script's first command on
 }
 
 func isIdempotent(line syntax.Line) bool {
 	return has(line, "--idempotent") || has(line, "--transactional")
+}
+
+// hasIdempotentProducer reports whether a line starts one, or the script's demo does.
+func hasIdempotentProducer(lines []syntax.Line) bool {
+	plan, _ := demoOf(lines)
+	return plan.IsIdempotent || slices.ContainsFunc(lines, isIdempotent)
+}
+
+// demoOf returns the demo that a script begins with, if it does.
+func demoOf(lines []syntax.Line) (plan takeover.Plan, ok bool) {
+	first := headerLength(lines)
+	if first == len(lines) || lines[first].Name != "demo" || lines[first].Command == nil {
+		return plan, false
+	}
+	plan, err := lines[first].Command.DemoPlan()
+	return plan, err == nil
 }
 
 func autoCommits(line syntax.Line) bool { return has(line, "--auto-commit") }
@@ -48,8 +67,11 @@ type setting struct {
 
 var defaults = meta.Defaults(meta.Scenario)
 
-// Settings returns those that a script's config lines give.
+// Settings returns those that a script's config lines give, or its demo.
 func Settings(lines []syntax.Line) meta.Settings {
+	if plan, ok := demoOf(lines); ok {
+		return plan.Settings
+	}
 	given := meta.Given{}
 	for _, line := range lines {
 		if line.Name == "config" && line.Command != nil {
@@ -65,6 +87,18 @@ func SwitchesOn(lines []syntax.Line) (names []string) {
 	for i := range switches {
 		if switches[i].isOn(lines, inEffect) {
 			names = append(names, switches[i].name)
+		}
+	}
+	return names
+}
+
+// LockedSwitches returns the names of those that cannot move in a script that begins with demo,
+// because they would need a line before it.
+func LockedSwitches(lines []syntax.Line) (names []string) {
+	_, hasDemo := demoOf(lines)
+	for i := 0; hasDemo && i < len(switches); i++ {
+		if c := &switches[i]; c.setting != nil || c.option.comesFirst {
+			names = append(names, c.name)
 		}
 	}
 	return names

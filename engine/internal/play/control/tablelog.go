@@ -60,7 +60,7 @@ var sendButtons = []control{
 		commands: "resend",
 		isBasic:  true,
 		icon:     "restart",
-		can:      func(p press) bool { return p.hasBatch },
+		can:      func(p press) bool { return p.Batches > 0 },
 		line:     fixed("resend"),
 	},
 	{

@@ -11,7 +11,7 @@ var switches = []control{
 		name:        "idempotent",
 		commands:    "producer",
 		trace:       trace{param: "--idempotent"},
-		option:      &option{isOn: anyLine(isIdempotent), set: setIdempotent},
+		option:      &option{isOn: hasIdempotentProducer, set: setIdempotent, comesFirst: true},
 		kafkaOption: clientSwitch("--idempotent", "producer app", "enable.idempotence", hasIdempotence),
 	},
 	{

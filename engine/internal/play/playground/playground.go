@@ -166,6 +166,7 @@ func (p *playground) sharedJSON(firstNew int) (fields jsonenc.Object) {
 	started := p.Started()
 	p.states.Add(p.stateJSON(started))
 	controls := jsonenc.Object{"on", control.SwitchesOn(p.lines),
+		"locked", control.LockedSwitches(p.lines),
 		"records", control.Records(p.lines[p.rules.SetupLines:]), "states", p.states}
 	if p.state.KafkaMode {
 		fields, controls = p.clockJSON(), append(controls, p.settingsJSON(started.Model())...)

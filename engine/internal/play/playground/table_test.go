@@ -30,7 +30,8 @@ var setups = []string{
 }
 
 // withoutControl are the commands that no row of the table writes. The byte view writes flip.
-var withoutControl = []string{"flip", "fault", "show", "describe", "logs", "expect"}
+var withoutControl = []string{"flip", "fault", "show", "describe", "logs", "expect", "demo",
+	"request"}
 
 // plainLines are the buttons for Kafka mode's applications whose lines step mode accepts too.
 var plainLines = []string{"send-bad", "stop-group", "start-producer"}

@@ -21,6 +21,8 @@ var (
 		"transactional producer เป็น idempotent เสมอ"}
 	errSetupFixed = message{"That would change the lesson's setup, which is fixed.",
 		"ทำแบบนี้จะแก้ setup ของบทเรียน ซึ่งล็อกไว้"}
+	errSetByDemo = message{"The demo on the script's first line has set this, so it cannot change.",
+		"demo ในบรรทัดแรกของ script ตั้งค่านี้ไว้แล้ว จึงเปลี่ยนไม่ได้"}
 	errSettingFixed = message{"the lesson's setup fixes {0}", "setup ของบทเรียนล็อกค่า {0} ไว้แล้ว"}
 	errNotAllowed   = message{"{0} is not allowed in this lesson: use only {1}",
 		"บทเรียนนี้ใช้ {0} ไม่ได้ ใช้ได้แค่ {1}"}
@@ -142,6 +144,9 @@ func (r Rules) Edit(script string, request map[string]string) (edited, refusal s
 	switch request["edit"] {
 	case "switch":
 		name, isOn := request["name"], request["on"] == "true"
+		if slices.Contains(control.LockedSwitches(syntax.Lines(r.setup+own)), name) {
+			return "", r.say(errSetByDemo)
+		}
 		script, _ = control.SetSwitch(r.setup+own, name, isOn)
 		if name == "idempotent" && !isOn && control.IsOn(script, name) {
 			return "", r.say(errAlwaysIdempotent)

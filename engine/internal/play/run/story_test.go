@@ -120,7 +120,7 @@ func factsOf(state storytest.State) (facts []string) {
 	}
 	for _, read := range state["reads"] {
 		if r := state["records"][read.Text("record")]; read["polled"] == true {
-			value, _ := r["value"].(string)
+			value, _ := r.Data("value").(string)
 			fact("polled", read["actor"], r["partition"], read["offset"], value)
 		}
 	}

@@ -65,7 +65,11 @@ func transactionFactsOf(state storytest.State, fact func(...any)) {
 	}
 	for _, r := range state["records"] {
 		if r["unreadable"] == nil && r["hidden"] == nil {
-			fact("readable", r["partition"], strings.ReplaceAll(r.Text("value"), "<nil>", "null"))
+			var value []byte
+			if text, ok := r.Data("value").(string); ok {
+				value = []byte(text)
+			}
+			fact("readable", r["partition"], literal.Quote(value))
 		}
 	}
 	for id, t := range state["transactions"] {

@@ -120,6 +120,11 @@ func TestEveryCommandHasAnOrdinaryUseThatRuns(t *testing.T) {
 			}
 		}
 	}
+	if !unused["demo"] || !unused["request"] { // an unedited request would solve most exercises
+		t.Error("Check tries demo or request, which nobody uses without thinking")
+	}
+	delete(unused, "demo")
+	delete(unused, "request")
 	for name := range unused {
 		t.Errorf("Check tries no use of %s: give its arguments values in syntax/uses.go", name)
 	}

@@ -13,6 +13,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/consumer/isolation"
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/kafka"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/group"
@@ -114,15 +115,15 @@ func (d *differences) ofLog(id string, l *model.Log, r *sim.Replica) {
 	}
 	for i, outcome := range isolation.Outcomes(batches) {
 		got, want := live[i], batches[i]
+		by := client.ProducerOf(want)
 		d.compare(id, "a batch's offsets, epoch and producer",
 			[4]int64{got.Base, got.Last, int64(got.Epoch), got.Batch.Producer.ID},
-			[4]int64{want.BaseOffset(), want.LastOffset(), int64(want.LeaderEpoch()), want.ProducerID()})
+			[4]int64{want.BaseOffset(), want.LastOffset(), int64(want.LeaderEpoch()), by.ID})
 		marker := ""
 		if decided := isolation.OfMarker(want); decided != isolation.None {
 			marker = event.Decision(decided == isolation.Committed)
 		} else if want.Count() > 0 {
-			d.compare(id, "a batch's numbering", got.Producer, batch.Producer{ID: want.ProducerID(),
-				Epoch: want.ProducerEpoch(), BaseSequence: want.BaseSequence()})
+			d.compare(id, "a batch's numbering", got.Producer, by)
 			d.compare(id, "a batch's outcome", got.Outcome, outcome)
 			d.compare(id, "a batch is readable", got.Hidden() == model.Visible,
 				outcome != isolation.Aborted && want.BaseOffset() < lastStable)

@@ -15,8 +15,8 @@ import (
 
 // This file carries an edited frame to a broker. refusal.go reports what the broker refuses.
 
-// An edited frame is copied and taken apart, which counts as an operation for each byte. A new batch
-// also stays in the model, however often the broker refuses it.
+// An edited frame is copied and taken apart, which counts as an operation for each byte. A new
+// batch also stays in the model, however often the broker refuses it.
 const newBatchOperationsPerByte = 16
 
 // SendEdited sends a frame on a connection of its own, to the broker that the original would go to

@@ -68,8 +68,8 @@ func (c *Producer) Adopt(data []byte, acks int16) sim.Outgoing {
 	return b
 }
 
-// ContinueAs gives the producer the id of the batches that it has adopted, and the sequence that the
-// Leader expects next. No other producer gets that id.
+// ContinueAs gives the producer the id of the batches that it has adopted, and the sequence that
+// the Leader expects next. No other producer gets that id.
 func (c *Producer) ContinueAs(id int64) {
 	leader := c.cluster.Leader()
 	c.ID, c.Epoch = id, 0

@@ -24,7 +24,7 @@ type refusals struct {
 	original           *layout.Walk // nil until the first report
 }
 
-// errNoByte is for a connection on which nothing has arrived, where the reader has no error to give.
+// errNoByte is for a connection on which nothing arrives. To the reader, that is only io.EOF.
 var errNoByte = wire.ErrUnexpectedEOF.At(0, "size", "0 bytes", "4 bytes")
 
 // reportUnreadable reports the error with which the broker has failed to read a request.
@@ -33,7 +33,7 @@ func (r *refusals) reportUnreadable(err error) {
 	if !ok {
 		why = errNoByte
 	}
-	e := event.FrameRefused{Outcome: event.FrameClosed, Why: why}
+	e := event.FrameRefused{Outcome: event.FrameClosed, Why: event.FrameFaultOf(why)}
 	if why.Field != "size" && why.Field != "payload" { // or else the fault is in the size, at 0
 		e.Pos = r.frame.Origin(wire.LenPrefix + int(why.Pos)) // the decoder counts from the payload
 	} else if errors.Is(why, wire.ErrUnexpectedEOF) {
@@ -60,7 +60,8 @@ func (r *refusals) reportEntries() {
 		if !isRefused || b != nil && isInLog(b) {
 			continue
 		}
-		e := event.FrameRefused{Outcome: event.FrameAnswered, Why: why, Pos: r.frame.Origin(at.of(why))}
+		e := event.FrameRefused{Outcome: event.FrameAnswered, Why: event.FrameFaultOf(why),
+			Pos: r.frame.Origin(at.of(why))}
 		if b == nil {
 			edited.Err = cmp.Or(edited.Err, why.Code)
 		} else {

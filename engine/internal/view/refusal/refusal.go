@@ -26,12 +26,12 @@ func Reason(words narration.Language, e event.FrameRefused) string {
 	why := e.Why
 	found, limit := number(why.Found), number(why.Allowed)
 	for _, r := range reasons {
-		needsLimit := strings.Contains(r.text[0], "{2}")
+		needsLimit := strings.Contains(r.text[0], "{2")
 		if r.describes(why) && (limit != "" || !needsLimit) {
 			return words.Format(r.text, cmp.Or(layoutNames[why.Field], why.Field), found, limit)
 		}
 	}
-	return why.Error()
+	return why.Msg
 }
 
 // reason is the wording of some errors. Its zero fields match any error. In its text, {0} is the
@@ -42,7 +42,7 @@ type reason struct {
 	text       narration.Message
 }
 
-func (r reason) describes(e *kerr.Error) bool {
+func (r reason) describes(e event.FrameFault) bool {
 	return cmp.Or(r.code, e.Code) == e.Code && cmp.Or(r.msg, e.Msg) == e.Msg &&
 		cmp.Or(r.field, e.Field) == e.Field
 }

@@ -38,10 +38,11 @@ func shorten(data []byte) string {
 		}
 		b.WriteRune(r)
 	}
-	if strings.TrimSpace(b.String()) == "" {
-		return `"` + b.String() + `"`
+	name := b.String()
+	if name == "" || strings.TrimSpace(name) != name { // a sentence would swallow the spaces
+		return `"` + name + `"`
 	}
-	return b.String()
+	return name
 }
 
 // names lists up to four records in a sentence, or counts them if they have one name.

@@ -5,6 +5,7 @@ package storytest
 import (
 	"bytes"
 	"cmp"
+	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"iter"
@@ -50,6 +51,15 @@ type Row map[string]any
 
 // Text returns a field as text, whatever its type.
 func (r Row) Text(field string) string { return fmt.Sprint(r[field]) }
+
+// Data returns a record's key or value as a string of its own bytes, or nil for null.
+func (r Row) Data(field string) any {
+	if digits, ok := r[field+"Hex"].(string); ok {
+		data, _ := hex.DecodeString(digits) // wrong digits then differ from the file
+		return string(data)
+	}
+	return r[field]
+}
 
 // State holds the rows by table and id.
 type State map[string]map[string]Row
@@ -226,8 +236,8 @@ func (s State) CheckFiles(replica string, files map[string][]byte) error {
 		switch c["standing"] {
 		case "cached", "synced":
 			got = append(got, fmt.Sprintf("%s: batch at %v: offset %v: %v=%v, marker %v",
-				s["segments"][b.Text("segment")]["file"], b["pos"], c["offset"], r["key"], r["value"],
-				r["marker"]))
+				s["segments"][b.Text("segment")]["file"], b["pos"], c["offset"], r.Data("key"),
+				r.Data("value"), r["marker"]))
 		case "torn", "corrupt", "stranded":
 			damaged[b.Text("pos")+b.Text("segment")] = true
 		default:
@@ -293,5 +303,5 @@ func text(data []byte) any {
 	if data == nil {
 		return nil
 	}
-	return string([]rune(string(data)))
+	return string(data)
 }

@@ -9,7 +9,8 @@ import (
 
 var (
 	hasRunUntil = message{"{0} has run to the end of its section {1}", "{0} รันจนจบหัวข้อ {1} แล้ว"}
-	countsFrom  = message{"the demo's output counts batches from 0; this table and resend count from 1",
+	countsFrom  = message{
+		"the demo's output counts batches from 0; this table and resend count from 1",
 		"output ของ demo นับ batch จาก 0 ส่วนตารางนี้และ resend นับจาก 1"}
 	demoBroker = message{"has log end {0} and {1:segment}; snapshots and fencing are off",
 		"มี log end {0} และ {1} segment โดยปิด snapshots และ fencing ไว้"}

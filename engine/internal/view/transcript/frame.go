@@ -28,8 +28,9 @@ var (
 
 	sendsFrame = message{"{0} sends {1:byte} on a new connection",
 		"{0} ส่ง {1} byte ทาง connection ใหม่"}
-	leavesBytes = message{"stops at the frame's size; the {0:byte} behind it would begin the next frame",
-		"อ่านถึงแค่ที่ size บอก ส่วนอีก {0} byte ที่ตามมาถือเป็นต้นของ frame ถัดไป"}
+	leavesBytes = message{
+		"reads only as much as size says, and leaves {0:byte} for the next frame",
+		"อ่านเท่าที่ size บอก ส่วนอีก {0} byte ที่ตามมาถือเป็นของ frame ถัดไป"}
 	refusesAt = message{"{0} at {1}: {2}", "{0} ที่ {1}: {2}"}
 	closesAt  = message{"closes the connection at {0}: {1}", "ปิด connection ที่ {0}: {1}"}
 	awaitsAt  = message{"waits for bytes that never come, after reading {0}: {1}",
@@ -39,7 +40,8 @@ var (
 		"ไม่พบ partition ใน request จึงไม่เขียนอะไร"}
 	ackEmpty         = message{"a response without results", "ได้ response ที่ไม่มีผลลัพธ์"}
 	ackClosed        = message{"none: the connection is closed", "ไม่ได้รับ ack เพราะ connection ถูกปิด"}
-	ackClosedUnasked = message{"none: with acks=0, a broker reports an error by closing the connection",
+	ackClosedUnasked = message{
+		"none: with acks=0, a broker reports an error by closing the connection",
 		"ไม่มี เมื่อใช้ acks=0 broker จะแจ้ง error ด้วยการปิด connection"}
 	ackOfEdited = message{"(the edited frame) {0}", "(frame ที่แก้) {0}"}
 )
