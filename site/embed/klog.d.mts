@@ -583,7 +583,10 @@ export interface PlayBroker {
 
 /** A Produce request. The producer id and sequence numbers are -1 without idempotence. */
 export interface PlayRequest extends PlayPartition {
-  /** The batch number, as in `resend N`. */
+  /**
+   * The batch number, as in `resend N`. It is 0 for a batch that `request` has edited. If such a
+   * frame has no valid batch, `size` is 0 too, and the producer id and the sequences are -1.
+   */
   batch: number;
   producer: string;
   producerId: number;
@@ -595,8 +598,9 @@ export interface PlayRequest extends PlayPartition {
   /** The leader that the request was sent to. */
   broker: string;
   /**
-   * The error name, or "PENDING" while an acks=all request waits. `expect` checks this field,
-   * `verdict` and `baseOffset`.
+   * The error name, or "PENDING" while an acks=all request waits, "LOST" without a result, or
+   * "CLOSED" if the broker has closed the connection. `expect` checks this field, `verdict` and
+   * `baseOffset`.
    */
   error: string;
   verdict:
@@ -625,11 +629,23 @@ export interface PlayStep {
   brokers: PlayBroker[];
   /** What Kafka would have done differently here. An `id` is stable, and occurs once in a run. */
   kafkaNotes?: { id: string; message: string }[];
-  /** After `producer` and `send`: the producer's new state. */
+  /** After `demo`, `producer` and `send`: the producer's new state. */
   producer?: { name: string; id: number; acks: number; epoch: number; nextSeq: number;
     /** With several partitions: each one's next sequence. The outer `nextSeq` is for orders-0. */
     partitions?: (Required<PlayPartition> & { nextSeq: number })[] };
-  /** After `send` and `resend`: the request. */
+  /** After `demo`: the section that has run last, and how many batches `resend` can repeat. */
+  demo?: { name: string; section: string; batches: number };
+  /** After `show frame`: the last frame that a producer has made. */
+  frame?: {
+    producer: string; headerVersion: 1 | 2; hex: string;
+    fields: { name: string; pos: number; size: number; value: string }[];
+  };
+  /**
+   * After `request`: why the broker has not taken the frame, or a part of it. `pos` and `field` are
+   * those of the unedited frame. Behind its last byte, `field` is "".
+   */
+  refusals?: { error: string; pos: number; field: string; reason: string }[];
+  /** After `send`, `resend` and `request`: the request. */
   request?: PlayRequest;
   /** With several partitions: one request per batch. `request` is the last of them. */
   requests?: PlayRequest[];
@@ -875,6 +891,8 @@ export interface StoryTables {
     from: string; to: string; partitions: string[]; records: string[];
     /** For a fetch: the bytes that are available now, and the minimum that it waits for. */
     bytes: number | null; minBytes: number | null;
+    /** The broker waits for the rest of an edited frame. */
+    unfinished?: true;
   };
   /** A partition assigned to a consumer, and the next offset to fetch. */
   assignments: {

@@ -10,7 +10,7 @@ import (
 
 func TestPlayReturnsWhatTheCommandLinePrints(t *testing.T) {
 	ask := serve(t, httpapi.New("b1"))
-	const script = "send ชา\nexpect log-end=2\n"
+	const script = "demo dedup\nsend ชา\nrequest --set 4=01\nexpect log-end=2\n"
 	want := scenario.Play([]byte(script), scenario.Options{Thai: true, JSON: true})
 	for accept, body := range map[string]string{
 		"*/*": want.Text(), "application/json": string(want.JSON()) + "\n",
@@ -32,6 +32,8 @@ func TestPlayRefusesBadScriptsAndLimitsByName(t *testing.T) {
 	}{
 		{"", "send a\n wait 5", 400,
 			`"reason":"invalid-script","field":"script","line":2,"column":7,"detail":"line 2, column 7`},
+		{"", "demo dedup --until end", 400, `"field":"script","line":1,"column":20`},
+		{"", big + strings.Repeat("request --set 0=7f\n", 30), 413, "exceed the limit of 50000000"},
 		{"?lang=fr", "", 400, `"field":"lang"`},
 		{"", big + big, 413, "a script may be at most 1 MiB"},
 		{"", strings.Repeat("roll\n", 10_001), 413, "limit of 10,000 commands"},

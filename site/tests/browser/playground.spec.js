@@ -147,6 +147,29 @@ test("in step mode a reader causes faults, edits, stops a run and shares @ci", a
     await play.expectCells("<b>soi</b>, offset 0 on A, lost");
   });
 
+  await test.step("a demo locks its switches, and the reader goes on from there", async () => {
+    await play.script.fill("demo dedup --until window --seq 0..0\n");
+    await play.expectCells("seq 0, offset 0 on A");
+    await expect(play.toggle("idempotent")).toBeChecked();
+    await expect(play.toggle("idempotent")).toBeDisabled();
+    await play.toggle("idempotent").press("Space");
+    await expect(play.element.getByText("The demo on the script's first line")).toBeVisible();
+    await expect(play.toggle("idempotent")).toBeChecked();
+    await play.press("retry");
+    await expect(play.script).toHaveValue(/0\.\.0\nresend\n$/);
+    await play.press("undo");
+    await expect(play.script).toHaveValue(/0\.\.0\n$/);
+  });
+
+  await test.step("the picture shows what has become of an edited frame", async () => {
+    for (const [edit, shown] of [["3=81", "bytes missing"], ["0=7f", "connection closed"],
+      ["125=73", "corrupt"]]) {
+      await play.script.fill(`send tea --drop request\nrequest --set ${edit}\n`);
+      await expect(play.element.locator("[part=picture]")).toContainText(shown);
+    }
+    await expect(play.toggle("idempotent")).toBeEnabled();
+  });
+
   await test.step("a share link opens the script, and a broken one loses no work", async () => {
     await play.script.fill('send "ข้าวซอย"\n');
     await play.open("play.share");

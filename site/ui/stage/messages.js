@@ -114,8 +114,9 @@ export class Messages {
       && to !== moment.cast.coordinator // a member's tile shows that
       && from !== event?.to && (from !== event?.from || event.to === null));
     const what = state.records.get(waiting?.records[0] ?? "")?.name ?? "fetch";
-    const parked = waiting && this.park(waiting.from, waiting.to,
-      { kind: "waiting", label: t("stage.waits", { what }) }, 0, this.size);
+    const label = waiting?.unfinished ? t("stage.unfinished") : t("stage.waits", { what });
+    const parked = waiting && this.park(waiting.from, waiting.to, { kind: "waiting", label }, 0,
+      this.size);
     if (parked && moment.key?.kind === "park") {
       this.chips.set(moment.key.index, this.box(parked.spec, parked.at, parked.size));
     }

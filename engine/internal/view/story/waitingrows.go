@@ -55,6 +55,12 @@ func (wr *waitingRows) add(e, request *entry, bytes, minBytes any) {
 		"minBytes", minBytes)
 }
 
+// addUnfinished creates the row of a frame whose broker waits for the rest of it.
+func (wr *waitingRows) addUnfinished(e, request *entry) {
+	wr.add(e, request, nil, nil)
+	wr.tables.set(e, request.parked.row(), "unfinished", true)
+}
+
 // remove removes the row of a request if it still waits. p may be nil.
 func (wr *waitingRows) remove(e *entry, p *parked) {
 	if p != nil && !p.isOver {
