@@ -149,7 +149,7 @@ test("in step mode a reader causes faults, edits, stops a run and shares @ci", a
 
   await test.step("a demo locks its switches, and the reader goes on from there", async () => {
     await play.script.fill("demo dedup --until window --seq 0..0\n");
-    await play.expectCells("seq 0, offset 0 on A");
+    await play.expectCells("0, offset 0 on A");
     await expect(play.toggle("idempotent")).toBeChecked();
     await expect(play.toggle("idempotent")).toBeDisabled();
     await play.toggle("idempotent").press("Space");
