@@ -65,10 +65,10 @@ func AppendProduceRequest(dst []byte, r *ProduceRequest) []byte {
 //
 // Source: RequestContext.parseRequest and ProduceRequest.json, 4.1.0.
 //
-// Differs from Kafka: it ignores bytes behind the body. A version 13 body behind a version 1
-// header can pass there: its first byte is taken for the missing tag section, everything
-// moves by one, acks 1 is read as 256 and the topics become none. The bytes left over are
-// what gives it away here.
+// Differs from Kafka: it ignores bytes behind the body. So a version 13 body behind a version 1
+// header can pass there. Its first byte is taken for the missing tag section, everything moves by
+// one, and the topic id is read as the number of topics and as tags. The produce demo's frame
+// becomes a request without topics, which Kafka answers. Here the bytes left over give it away.
 func DecodeProduce(payload []byte) (RequestHeader, *ProduceRequest, error) {
 	route := reader{b: payload}
 	key, version := route.int16("api_key"), route.int16("api_version")
