@@ -16,11 +16,7 @@ import (
 	"kaenlog/engine/partition"
 )
 
-var (
-	errZstd = kerr.New(kerr.UnsupportedCompressionType, "zstd needs Produce version 7 or later")
-
-	errNotABatch = batch.ErrCorrupt.WithMsg("a batch in the request has an invalid length or magic")
-)
+var errZstd = kerr.New(kerr.UnsupportedCompressionType, "zstd needs Produce version 7 or later")
 
 // produce appends the batches of a request, and answers once for each partition.
 //
@@ -71,10 +67,8 @@ func (b *Broker) batchesOf(c call, req *kmsg.ProduceRequest) partitionSet[reques
 			if e.Err == nil && !found.Has(part.Partition) {
 				e.Err = request.ErrUnknownPartition
 			}
+			refusal = cmp.Or(refusal, broker.CheckFirstBatch(part.Records, req.TransactionID))
 			records, err := checkRecordSet(req, part.Records)
-			if err == broker.ErrNoTransactionalID || err == errNotABatch {
-				refusal = cmp.Or(refusal, err)
-			}
 			e.Records, e.Err = records, cmp.Or(e.Err, err)
 		}
 	}
@@ -103,48 +97,16 @@ func (b *Broker) produceTopic(c call, key string) (*meta.Topic, error) {
 	return t, err
 }
 
-// checkRecordSet returns the one batch that a request has for a partition, without any incomplete
-// one after it. It refuses what the partition would accept, but this broker or version does not.
+// checkRecordSet is broker.OneBatch, and also refuses a codec that the request's version lacks.
 //
-// Source: ProduceRequest.validateRecords and UnifiedLog.trimInvalidBytes, 4.1.0.
+// Source: ProduceRequest.validateRecords, 4.1.0.
 func checkRecordSet(req *kmsg.ProduceRequest, records []byte) ([]byte, error) {
-	size, ok := firstBatchSize(records)
-	if !ok {
-		return records, errNotABatch
+	first, err := broker.OneBatch(records)
+	b, invalid := batch.ParseProduced(first)
+	if invalid == nil && b.Codec() == batch.CodecZstd && req.Version < 7 {
+		return first, errZstd
 	}
-	b, err := batch.ParseProduced(records[:cmp.Or(size, len(records))])
-	switch {
-	case err != nil:
-		return records, err
-	case b.IsTransactional() && req.TransactionID == nil:
-		return b, broker.ErrNoTransactionalID
-	case b.Codec() == batch.CodecZstd && req.Version < 7:
-		return b, errZstd
-	}
-	if size, ok = firstBatchSize(records[size:]); !ok {
-		return b, batch.ErrCorrupt.In("", b.Size())
-	} else if size > 0 {
-		return b, batch.ErrManyBatches.In("", b.Size())
-	}
-	return b, nil
-}
-
-// firstBatchSize returns 0 for data that ends inside its first batch, and false if no batch can
-// start like that.
-//
-// Source: ByteBufferLogInputStream.nextBatchSize, 4.1.0.
-func firstBatchSize(data []byte) (size int, ok bool) {
-	const minLength, magicPos = 14, 16 // in any format
-	b := batch.Batch(data)
-	switch {
-	case len(b) < batch.LengthPrefix:
-		return 0, true
-	case b.Length() < minLength || len(b) > magicPos && uint8(b.Magic()) > batch.Magic:
-		return 0, false
-	case b.Size() > int64(len(b)):
-		return 0, true
-	}
-	return int(b.Size()), true
+	return first, err
 }
 
 // produceResult takes the refused records that it lists from the response's allowance.

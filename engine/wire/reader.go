@@ -2,6 +2,7 @@ package wire
 
 import (
 	"encoding/binary"
+	"math"
 
 	"kaenlog/engine/batch"
 )
@@ -108,11 +109,15 @@ func (r *reader) compactNullableBytes(field string) []byte {
 	return r.take(int(n-1), field)
 }
 
-// compactNullableString is compactNullableBytes for text.
+// compactNullableString is compactNullableBytes for text, which has at most 32767 bytes.
 func (r *reader) compactNullableString(field string) *string {
+	at := r.pos
 	n := r.uvarint(field)
 	if r.err != nil || n == 0 {
 		return nil
+	}
+	if size := n - 1; size > math.MaxInt16 && uint64(size) <= uint64(r.left()) {
+		r.refuse(at, field, bytesText(size), "at most "+itoa(math.MaxInt16))
 	}
 	return r.text(int(n-1), field)
 }

@@ -4,7 +4,9 @@ package main
 var recordingMutations = []mutation{
 	recorded("wire", "a header's max timestamp is trusted", edit{
 		"engine/internal/server/broker/producerules.go",
-		"CorrectMaxTimestamp: c.AsKafka", "CorrectMaxTimestamp: false"}),
+		"CorrectMaxTimestamp: true", "CorrectMaxTimestamp: false"}),
+	recorded("frames", "a transactional batch needs no transactional id", edit{
+		"engine/internal/server/broker/recordset.go", "&& transactionalID == nil", "&& false"}),
 	recorded("files", "compaction enters the high watermark's segment",
 		edit{"engine/partition/compact.go", "&& s.End <= c.End", "&& s.Base < c.End"}),
 	recorded("files", "retention deletes a millisecond early", edit{"engine/partition/retention.go",

@@ -9,6 +9,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/partition"
 )
@@ -66,10 +67,11 @@ func (c *Producer) SendEdited(f *EditedFrame) (*sim.Request, error) {
 func (c *Producer) addBatches(r *sim.Request, f *EditedFrame) {
 	for i, entry := range f.request.Entries {
 		p := c.cluster.partitionOf(entry.Partition)
-		if p == nil || entry.Repeated || !isValid(entry.Records) {
+		records, err := broker.OneBatch(entry.Records)
+		if p == nil || entry.Repeated || err != nil || !isValid(records) {
 			continue
 		}
-		b := &sim.Batch{Request: r, Entry: i, Outgoing: c.batchOf(f.original, p, entry.Records)}
+		b := &sim.Batch{Request: r, Entry: i, Outgoing: c.batchOf(f.original, p, records)}
 		b.Result.BaseOffset = -1
 		r.Batches = append(r.Batches, b)
 	}
@@ -85,13 +87,9 @@ func (c *Cluster) partitionOf(id request.Partition) *meta.Partition {
 }
 
 // isValid reports whether a topic without limits would take a batch.
-func isValid(records []byte) bool {
-	b, err := batch.ParseProduced(records)
-	if err != nil {
-		return false
-	}
+func isValid(b batch.Batch) bool {
 	unlimited := batch.Rules{MaxMessageBytes: math.MaxInt64, SegmentBytes: math.MaxInt64}
-	_, _, err = unlimited.Validate(b)
+	_, _, err := unlimited.Validate(b)
 	return err == nil
 }
 

@@ -61,9 +61,9 @@ type Config struct {
 	// refuses such a log.
 	Repair func(RepairRequest) (RepairReport, error)
 
-	// AsKafka turns on the rules that real clients rely on and the lessons leave out: a batch's max
-	// timestamp and offsets are corrected, segments roll by their records' timestamps, and a start
-	// reads no more than Kafka does.
+	// AsKafka turns on the rules that real clients rely on and the lessons leave out: a batch's
+	// offsets are corrected, segments roll by their records' timestamps, and a start reads no more
+	// than Kafka does.
 	AsKafka bool
 	Codec   Codec
 

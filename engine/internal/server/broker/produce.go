@@ -36,6 +36,7 @@ func (b *Broker) Produce(req *request.Produce, done func()) {
 
 // appendAll writes the batches. It returns the partition of each entry, or nil for a refused entry.
 func (b *Broker) appendAll(req *request.Produce) []*Partition {
+	b.checkFirstBatches(req)
 	if p, ok := b.transactionalProducer(req); ok {
 		defer b.lockProducer(p.ID).Unlock()
 		b.checkTransaction(req, p)
@@ -87,7 +88,10 @@ func (b *Broker) append(e *request.Entry, req *request.Produce) (*Partition, err
 	if err != nil {
 		return nil, request.Refuse(b.sink(nil), err)
 	}
-	err = p.replica.CheckProduce(req.Acks)
+	records, err := OneBatch(e.Records)
+	if err == nil {
+		err = p.replica.CheckProduce(req.Acks)
+	}
 	if e.Repeated {
 		err = request.ErrTwice
 	} else if meta.IsInternal(p.Topic.Name) {
@@ -100,7 +104,7 @@ func (b *Broker) append(e *request.Entry, req *request.Produce) (*Partition, err
 	}
 	rules := b.produceRules(p.Settings())
 	rules.EpochPerTransaction = protocolOf(req) == txn.V2
-	r := p.Log.AppendWith(rules, e.Records, req.Acks)
+	r := p.Log.AppendWith(rules, records, req.Acks)
 	e.Verdict = r.Verdict
 	if reportsLogStart(r.Err) {
 		e.LogStart = p.Log.Start()

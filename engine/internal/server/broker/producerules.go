@@ -27,7 +27,7 @@ var (
 // produceRules returns what a topic's settings ask of a new batch.
 func (b *Broker) produceRules(s *meta.Settings) partition.ProduceRules {
 	c := &b.cfg
-	rules := partition.ProduceRules{CorrectMaxTimestamp: c.AsKafka, Renumber: c.AsKafka,
+	rules := partition.ProduceRules{CorrectMaxTimestamp: true, Renumber: c.AsKafka,
 		Decompress: c.Codec.Produced, LogAppendTime: s.LogAppendTime,
 		TimestampBeforeMaxMs: s.TimestampBeforeMaxMs, TimestampAfterMaxMs: s.TimestampAfterMaxMs}
 	rules.Codec, rules.Convert = targetCodec(s.Compression)
@@ -70,15 +70,15 @@ func producerOf(e *request.Entry) (txn.Producer, bool) {
 // transactionalProducer returns the producer of a request's transactional batches, if it has any.
 // If they cannot be one transaction's, it refuses all entries.
 //
-// Source: KafkaApis.handleProduceRequest and ReplicaManager.handleProduceAppend, 4.1.0.
+// Source: ReplicaManager.handleProduceAppend, 4.1.0.
 func (b *Broker) transactionalProducer(req *request.Produce) (first txn.Producer, found bool) {
+	if req.TransactionalID == nil || !b.takesTransactions() {
+		return first, false
+	}
 	var err error
 	for i := range req.Entries {
 		switch p, ok := producerOf(&req.Entries[i]); {
 		case !ok:
-		case req.TransactionalID == nil:
-			err = ErrNoTransactionalID
-		case !b.takesTransactions():
 		case found && p != first:
 			err = ErrTwoProducers
 		default:

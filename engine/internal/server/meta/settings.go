@@ -148,6 +148,9 @@ func readDefaults(d Driver) Settings {
 	if d == Serve {
 		s.Groups.EmptyRetentionMs, s.Groups.MaxGroupBytes = 10*option.Minute, 4<<20
 	}
+	if d == Scenario { // Kafka's default, which only a frame that a script has edited can exceed
+		s.TimestampAfterMaxMs = 60 * option.Minute
+	}
 	if d != Scenario { // in step mode, a member joins only when the script says so
 		s.Groups.NewMemberTimeoutMs = 5 * option.Minute
 	}

@@ -40,6 +40,7 @@ func TestEachDriverKeepsItsDefaults(t *testing.T) {
 	scenario.ReplicaLagTimeMaxMs, scenario.ReplicaFetchMaxBytes = 30_000, 1<<20
 	scenario.Consumers = ConsumerSettings{false, 45_000, 300_000, "range"}
 	scenario.Snapshots, scenario.Fencing = true, true
+	scenario.TimestampAfterMaxMs = 3_600_000
 	scenario.TransactionTimeoutMs, scenario.Txns.Version = 60_000, 2
 	serve.ProducerIDExpirationMs = partition.DefaultProducerIDExpirationMs
 	serve.TimestampAfterMaxMs, serve.Compaction.MinDirtyRatio = 3_600_000, 0.5

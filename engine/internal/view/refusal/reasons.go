@@ -86,8 +86,14 @@ var ofBatches = []reason{
 		"the batch's length is {1}, and only {2} bytes of records follow",
 		"length ของ batch เป็น {1} แต่ records เหลือแค่ {2} byte"}},
 	{msg: batch.ErrManyBatches.Msg, text: message{
-		"records has {1:byte} more than the batch's length covers",
-		"records ยาวกว่าที่ length ของ batch บอกไว้ {1} byte"}},
+		"a second batch starts there, and a partition may get only one",
+		"มี batch ที่สองเริ่มตรงนั้น แต่ส่งได้ partition ละ batch เดียว"}},
+	{msg: "the bytes after the batch cannot start another", text: message{
+		"by its length the batch ends there, and the bytes that follow are no batch",
+		"ตามค่า length แล้ว batch จบตรงนั้น แต่ byte ที่ตามมาไม่ใช่ batch"}},
+	{msg: "a batch in the request has an invalid length or magic", text: message{
+		"another partition's batch has an invalid length or magic, which fails the whole request",
+		"batch ของ partition อื่นมี length หรือ magic ผิด จึงไม่ผ่านทั้ง request"}},
 	{field: "magic", text: message{
 		"magic is {1}, and must be {2}",
 		"magic เป็น {1} แต่ต้องเป็น {2}"}},
