@@ -36,12 +36,13 @@ package batch
 //
 // Source: ProduceRequest.validateRecords, and ByteBufferLogInputStream.nextBatchSize, 4.1.0.
 //
-// Differs from Kafka: bytes behind the batch that are no whole one (under 12, or a second
-// batch cut short) are trimmed there, and others that are no batch, zeros say, are answered
-// with 2; here anything behind it is more than one batch. Magic 0
-// with a length under 14 is 2 there, and 87 here, where the rows' order decides. A length of
-// 14 to 38 with magic 2 makes Kafka's header read run off its buffer, which is answered with
-// -1 for the whole request.
+// Differs from Kafka: it drops bytes behind the batch that are no whole one (under 12, or a second
+// batch cut short), and answers others that are no batch, zeros say, with 2. Here anything behind
+// it is more than one batch, so that no caller loses bytes unawares. Magic 0 with a length under 14
+// is 2 there, and 87 here. The broker follows Kafka in all of these before it calls ParseProduced.
+// If nothing else is wrong, a length of 14 to 38 makes Kafka's header read run off its buffer,
+// which is answered with -1 for the whole request. Kafka notices a length of 39 to 48 only with
+// the CRC, and so after a wrong acks or base offset.
 func ParseProduced(records []byte) (Batch, error) {
 	have := int64(len(records))
 	if have == 0 {

@@ -2,6 +2,7 @@ package wire_test
 
 import (
 	"bytes"
+	"errors"
 	"math/rand/v2"
 	"reflect"
 	"strings"
@@ -226,6 +227,17 @@ func TestTheClientIDIsAtMost32767Bytes(t *testing.T) {
 		}
 	}()
 	wire.AppendRequestHeader(nil, header(strings.Repeat("k", 32768)), 2)
+}
+
+func TestTheTransactionalIDIsAtMost32767Bytes(t *testing.T) {
+	for size, want := range map[int]error{32767: nil, 32768: wire.ErrInvalidData} {
+		header := wire.AppendRequestHeader(nil, wire.RequestHeader{APIVersion: wire.ProduceVersion}, 2)
+		req := &wire.ProduceRequest{TransactionalID: new(strings.Repeat("t", size))}
+		_, _, err := wire.DecodeProduce(wire.AppendProduceRequest(header, req))
+		if !errors.Is(err, want) {
+			t.Errorf("%d bytes: got %v, want %v", size, err, want)
+		}
+	}
 }
 
 func TestMutatedFramesNeverPanicAndErrorsTellTheirPlace(t *testing.T) {

@@ -128,6 +128,8 @@ func (at places) of(why *kerr.Error) int {
 		return at.index
 	case kerr.InvalidTxnState:
 		return at.batch + batch.PosAttributes
+	case kerr.InvalidTimestamp:
+		return at.batch + posBaseTimestamp
 	case kerr.InvalidProducerEpoch:
 		return at.batch + posProducerEpoch
 	}
@@ -142,8 +144,9 @@ func (at places) of(why *kerr.Error) int {
 	return at.batch + int(why.Pos)
 }
 
-// The positions in a batch of the two fields around baseSequence.
+// The positions in a batch of the fields for which package batch exports none.
 const (
+	posBaseTimestamp = batch.PosAttributes + 6
 	posProducerEpoch = batch.PosBaseSequence - 2
 	posRecordsCount  = batch.PosBaseSequence + 4
 )

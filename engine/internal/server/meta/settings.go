@@ -147,8 +147,7 @@ func readDefaults(d Driver) Settings {
 	// These have no setting.
 	if d == Serve {
 		s.Groups.EmptyRetentionMs, s.Groups.MaxGroupBytes = 10*option.Minute, 4<<20
-	}
-	if d == Scenario { // Kafka's default, which only a frame that a script has edited can exceed
+	} else { // Kafka's default, which only a frame that a script has edited can exceed
 		s.TimestampAfterMaxMs = 60 * option.Minute
 	}
 	if d != Scenario { // in step mode, a member joins only when the script says so

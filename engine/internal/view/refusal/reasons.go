@@ -146,6 +146,9 @@ var ofRecords = []reason{
 	{msg: "a record in a compacted topic needs a key", text: message{
 		"the record has no key, which a compacted topic needs",
 		"record ไม่มี key ซึ่ง topic ที่ compact ต้องมี"}},
+	{msg: "record timestamp is too far in the future", text: message{
+		"a record's timestamp is {1}, which is over an hour ahead of the broker's clock",
+		"timestamp ของ record เป็น {1} ซึ่งล้ำหน้านาฬิกาของ broker เกินหนึ่งชั่วโมง"}},
 	{code: kerr.InvalidTimestamp, text: message{
 		"the topic does not accept the record's timestamp",
 		"topic นี้ไม่รับ timestamp ของ record"}},
