@@ -77,3 +77,39 @@ func TestARefusedElectionOfAnEligibleReplicaHasANote(t *testing.T) {
 		}
 	}
 }
+
+// The suite scripts/check/referee/frames compares the notes on edited frames with Kafka's answers.
+func TestEachRequestHasItsOwnNotesInBothLanguages(t *testing.T) {
+	const (
+		tea       = "send tea --drop request; "
+		leftOver  = "request --insert 132=00 --set 3=81; "
+		noRecords = "request --remove 58..128 --set 3=39 "
+	)
+	for _, c := range []struct{ script, want, says string }{ // want is LINE: ID
+		{tea + leftOver + "request; " + leftOver, "2: bytes-left-over, 4: bytes-left-over", "1 byte "},
+		{"demo produce --until frame; request", "2: empty-response", "response without results"},
+		{tea + "request --set 52=01", "2: empty-response", "the 77 bytes"},
+		{tea + "request --set 52=01 --set 30=00", "2: bytes-left-over", ""}, // acks=0 has no response
+		{tea + "request --set 7=03; request --set 7=02", "2: other-request", ""},
+		{tea + "request --set 5=5c; request --set 5=5d", "2: other-request", ""},
+		{tea + noRecords + "--set 57=00", "2: null-records", "never answer"},
+		{tea + noRecords + "--set 57=00 --set 30=00", "", ""},
+		{tea + noRecords + "--set 57=01", "", ""},
+		{tea + "request --set 80=01 --set 75=023e6804 --insert 132=00",
+			"2: compressed-batch, 2: bytes-behind-frame", ""},
+		{tea + "request --set 125=73 --set 30=00 --insert 132=00", "", ""}, // the connection closes
+		{tea + "crash; request --insert 132=00; " + leftOver, "", ""},
+	} {
+		s, thai := play(c.script, scenario.Options{}), play(c.script, scenario.Options{Thai: true})
+		var got []string
+		for i, n := range s.KafkaNotes() {
+			got = append(got, fmt.Sprintf("%d: %s", n.Line, n.ID))
+			if !strings.Contains(n.Message, c.says) || thai.KafkaNotes()[i].Message == n.Message {
+				t.Errorf("%s: %q should say %q, and be translated", c.script, n.Message, c.says)
+			}
+		}
+		if strings.Join(got, ", ") != c.want || s.Exit() != 0 {
+			t.Errorf("%s: got %q and %v, want %q", c.script, got, s.Errors(), c.want)
+		}
+	}
+}

@@ -162,7 +162,8 @@ func (s *Session) Notes() []Note {
 	return s.notes
 }
 
-// KafkaNotes returns those of the commands that have run, in order. No ID occurs twice.
+// KafkaNotes returns those of the commands that have run, in order. An ID occurs only once,
+// except that each request command has its own notes.
 func (s *Session) KafkaNotes() []KafkaNote {
 	return convert(nil, s.run.KafkaNotes,
 		func(n run.KafkaNote) KafkaNote { return KafkaNote{Note(n.Note), n.ID} })

@@ -65,7 +65,11 @@ func (s *stepMode) canRequest(c *command, _ *model.Log) *Error {
 func (s *stepMode) request(c *command) *Error {
 	f, edits := s.step.LastFrame(), editsOf(c)
 	s.out.Editing(f.Layout(), edits)
-	r, err := s.producers[f.From].SendEdited(f.Edit(edits))
+	edited := f.Edit(edits)
+	if s.watcher != nil {
+		s.watcher.Requesting(edited.Bytes)
+	}
+	r, err := s.producers[f.From].SendEdited(edited)
 	if err == nil {
 		s.last.sentEdited(r)
 	}

@@ -1,6 +1,7 @@
 // Package kafkanote says where a scenario goes another way than Kafka would, because the script
-// plays the controller. It only observes, and says nothing where Kafka's outcome depends on timing,
-// as after all brokers have lost power. Kafka mode has a controller, and so no notes.
+// plays the controller or has edited a frame. It only observes, and says nothing where Kafka's
+// outcome depends on timing, as after all brokers have lost power. Kafka mode has a controller and
+// no edited frames, and so no notes.
 //
 // Source: PartitionChangeBuilder.electAnyLeader and maybePopulateTargetElr, and
 // ReplicationControlManager.handleBrokerShutdown and electLeader, 4.1.0.
@@ -17,7 +18,7 @@ import (
 // sessionTimeoutMs is Kafka's default broker.session.timeout.ms, after which it fences a broker.
 const sessionTimeoutMs = 9000
 
-// Note is one difference. A run has at most one of each ID.
+// Note is one difference. A run has at most one of each ID, apart from those in frameMessages.
 type Note struct{ ID, Message string }
 
 // Watcher follows one cluster from its start.
@@ -30,6 +31,7 @@ type Watcher struct {
 	downAtMs   map[*model.Broker]int64
 	said       map[string]bool
 	notes      []Note // of the current step
+	payload    []byte // of the last edited frame
 }
 
 // state is what Kafka would know about a partition.
@@ -83,6 +85,17 @@ func (w *Watcher) Observe(e event.Event) {
 			if w.of(each).stopped |= replica.Of(n.ID); isCrash {
 				w.of(each).elr &^= replica.Of(n.ID)
 			}
+		}
+	case event.FrameRefused:
+		switch what.Outcome {
+		case event.FrameClosed:
+			w.checkUnreadable(what.Why)
+		case event.FrameAnswered:
+			w.checkRefusedEntry(what.Why)
+		}
+	case event.ProduceHandled:
+		if what.Edited.IsEdited {
+			w.checkHandled(what)
 		}
 	case event.Replicated:
 		w.rejoin(p.Replicas[n.ID])
