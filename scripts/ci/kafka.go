@@ -12,7 +12,7 @@ import (
 var kafkaChecks = []step{
 	{"java", "check the versions of the JDK and Maven", (*session).checkJava},
 	{"start", "download Kafka, compile its drivers and start it", (*session).kafkaStarts},
-	{"suites", "wire, files, repairs, lessons and tools against Kafka", (*session).kafkaSuites},
+	{"suites", "wire, frames, files, repairs, lessons and tools on Kafka", (*session).kafkaSuites},
 	{"consumer", "Java's consumer, transactions and Streams against klog serve",
 		(*session).javaClients},
 	{"programs", "lint the lessons' Java programs, and run them against klog serve",
