@@ -86,7 +86,10 @@ func TestARefusalSaysWhereAndWhy(t *testing.T) {
 		{dropped, "--set 3=39 --set 57=01 --remove 58..128", "byte 57 (records): the partition gets no"},
 		{dropped, "--set 3=3a --set 57=02 --remove 59..128", "byte 57 (records): records has 1 byte"},
 		{dropped, "--set 69=3c", "byte 66 (length): the batch's length is 60, and only 59 bytes"},
-		{dropped, "--set 69=3a", "byte 57 (records): records has 1 byte more than the batch's length"},
+		{dropped, "--set 69=14", "byte 90 (baseTimestamp): by its length the batch ends there"},
+		{dropped, "--set 3=9a --set 57=62 --insert 129=00000000000000000000000e" +
+			strings.Repeat("00", 14), "byte 129 (tags): a second batch starts there"},
+		{dropped, "--set 87=11 CRC", "byte 85 (baseTimestamp): a record's timestamp is 19292186044416"},
 		{dropped, "--set 69=01", "byte 66 (length): the batch's length is 1, and must be at least 49"},
 		{dropped, "--set 74=01", "byte 74 (magic): magic is 1, and must be 2"},
 		{dropped, "--set 65=63", "INVALID_RECORD at byte 58 (baseOffset): baseOffset is 99"},

@@ -2,13 +2,12 @@ package kafkanote
 
 import (
 	"bytes"
-	"errors"
 	"strconv"
+	"strings"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/format/request"
-	"kaenlog/engine/kerr"
 	"kaenlog/engine/wire"
 )
 
@@ -33,11 +32,11 @@ func (w *Watcher) Requesting(frame []byte) {
 // checkUnreadable looks at a frame for which the broker has closed the connection.
 //
 // Source: SocketServer.parseRequestHeader and RequestContext.parseRequest, 4.1.0.
-func (w *Watcher) checkUnreadable(why *kerr.Error) {
-	switch found, _ := strconv.Atoi(why.Found); {
+func (w *Watcher) checkUnreadable(why event.FrameFault) {
+	switch found := foundIn(why); {
 	case why.Field == "body":
-		w.checkLeftOver(int(why.Pos))
-	case !errors.Is(why, wire.ErrUnsupported):
+		w.checkLeftOver(found)
+	case why.Msg != wire.ErrUnsupported.Msg:
 	case why.Field == "api_key" && found > 0 && found <= lastAPIKey,
 		why.Field == "api_version" && found >= firstProduceVersion && found < wire.ProduceVersion:
 		w.say(otherRequest)
@@ -45,27 +44,27 @@ func (w *Watcher) checkUnreadable(why *kerr.Error) {
 }
 
 // checkLeftOver looks at a request that ends before its frame does.
-func (w *Watcher) checkLeftOver(end int) {
-	_, req, err := wire.DecodeProduce(w.payload[:end])
+func (w *Watcher) checkLeftOver(size int) {
+	_, req, err := wire.DecodeProduce(w.payload[:len(w.payload)-size])
 	if err == nil && req.Acks != 0 && len(recordSets(req)) == 0 {
-		w.say(emptyResponse, len(w.payload)-end)
+		w.say(emptyResponse, size)
 	} else {
-		w.say(bytesLeftOver, len(w.payload)-end)
+		w.say(bytesLeftOver, size)
 	}
 }
 
 // checkRefusedEntry looks at the error of one partition.
-func (w *Watcher) checkRefusedEntry(why *kerr.Error) {
+func (w *Watcher) checkRefusedEntry(why event.FrameFault) {
 	switch {
-	case errors.Is(why, request.ErrTwice):
+	case why.Msg == request.ErrTwice.Msg:
 		w.say(partitionTwice)
-	case errors.Is(why, batch.ErrCompressed):
+	case why.Msg == batch.ErrCompressed.Msg:
 		w.say(compressedBatch)
 	case why.Msg == "record offsets are not consecutive":
 		w.say(offsetDeltas)
 	case makesKafkaThrow(why) && w.expectsResponse():
 		w.say(unknownServerError)
-	case errors.Is(why, batch.ErrNoBatch) && w.expectsResponse():
+	case why.Msg == batch.ErrNoBatch.Msg && w.expectsResponse():
 		if sets := recordSets(w.request()); len(sets) == 1 && sets[0] == nil {
 			w.say(nullRecords)
 		}
@@ -76,10 +75,10 @@ func (w *Watcher) checkRefusedEntry(why *kerr.Error) {
 //
 // Source: CompressionType.forId, DefaultRecord.readFrom and ReplicaManager.handleProduceAppend,
 // which reads the producer id before anything has checked that the batch is long enough, 4.1.0.
-func makesKafkaThrow(why *kerr.Error) bool {
+func makesKafkaThrow(why event.FrameFault) bool {
 	const leastLength, lengthWithProducerID = 14, 39
-	if errors.Is(why, batch.ErrCorrupt) && why.Field == "length" {
-		length, _ := strconv.Atoi(why.Found)
+	if why.Msg == batch.ErrCorrupt.Msg && why.Field == "length" {
+		length := foundIn(why)
 		return length >= leastLength && length < lengthWithProducerID
 	}
 	return why.Msg == "unknown compression type" ||
@@ -108,6 +107,13 @@ func (w *Watcher) request() *wire.ProduceRequest {
 
 // expectsResponse is false with acks=0, where both brokers close the connection after any error.
 func (w *Watcher) expectsResponse() bool { return w.request().Acks != 0 }
+
+// foundIn returns the number that a broker has found in a field, as in "3 bytes left over".
+func foundIn(why event.FrameFault) int {
+	digits, _, _ := strings.Cut(why.Found, " ")
+	n, _ := strconv.Atoi(digits) // 0 if it has found no number
+	return n
+}
 
 func recordSets(req *wire.ProduceRequest) (all [][]byte) {
 	for _, topic := range req.Topics {
