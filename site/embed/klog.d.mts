@@ -623,7 +623,7 @@ export interface PlayStep {
   events: Event[];
   /** The state of each broker. It is empty for `config`. */
   brokers: PlayBroker[];
-  /** What Kafka would have done differently here. An `id` is stable. Only `request` repeats one. */
+  /** What Kafka would have done differently. An `id` is stable, and only `request` repeats one. */
   kafkaNotes?: { id: string; message: string }[];
   /** After `producer` and `send`: the producer's new state. */
   producer?: { name: string; id: number; acks: number; epoch: number; nextSeq: number;
