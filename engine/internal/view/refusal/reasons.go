@@ -86,8 +86,14 @@ var ofBatches = []reason{
 		"the batch's length is {1}, and only {2} bytes of records follow",
 		"length ของ batch เป็น {1} แต่ records เหลือแค่ {2} byte"}},
 	{msg: batch.ErrManyBatches.Msg, text: message{
-		"records has {1:byte} more than the batch's length covers",
-		"records ยาวกว่าที่ length ของ batch บอกไว้ {1} byte"}},
+		"a second batch starts there, and a partition may get only one",
+		"มี batch ที่สองเริ่มตรงนั้น แต่ส่งได้ partition ละ batch เดียว"}},
+	{msg: "the bytes after the batch cannot start another", text: message{
+		"by its length the batch ends there, and the bytes that follow are no batch",
+		"ตามค่า length แล้ว batch จบตรงนั้น แต่ byte ที่ตามมาไม่ใช่ batch"}},
+	{msg: "a batch in the request has an invalid length or magic", text: message{
+		"another partition's batch has an invalid length or magic, which fails the whole request",
+		"batch ของ partition อื่นมี length หรือ magic ผิด จึงไม่ผ่านทั้ง request"}},
 	{field: "magic", text: message{
 		"magic is {1}, and must be {2}",
 		"magic เป็น {1} แต่ต้องเป็น {2}"}},
@@ -140,6 +146,9 @@ var ofRecords = []reason{
 	{msg: "a record in a compacted topic needs a key", text: message{
 		"the record has no key, which a compacted topic needs",
 		"record ไม่มี key ซึ่ง topic ที่ compact ต้องมี"}},
+	{msg: "record timestamp is too far in the future", text: message{
+		"a record's timestamp is {1}, which is over an hour ahead of the broker's clock",
+		"timestamp ของ record เป็น {1} ซึ่งล้ำหน้านาฬิกาของ broker เกินหนึ่งชั่วโมง"}},
 	{code: kerr.InvalidTimestamp, text: message{
 		"the topic does not accept the record's timestamp",
 		"topic นี้ไม่รับ timestamp ของ record"}},
