@@ -170,6 +170,16 @@ test("in step mode a reader causes faults, edits, stops a run and shares @ci", a
     await expect(play.toggle("idempotent")).toBeEnabled();
   });
 
+  await test.step("a note on Kafka stays only with the frame that it is about", async () => {
+    const note = play.element.getByRole("note");
+    await play.script.fill("demo produce --until frame\nrequest\n");
+    await expect(note).toContainText("a response without results");
+    await play.script.fill("demo produce --until frame\nrequest\n"
+      + "request --insert 27=00 --set 3=bb\n");
+    await play.expectCells("order-0, offset 0 on A");
+    await expect(note).toHaveCount(0);
+  });
+
   await test.step("a share link opens the script, and a broken one loses no work", async () => {
     await play.script.fill('send "ข้าวซอย"\n');
     await play.open("play.share");

@@ -37,7 +37,7 @@ test("a share link carries any script, and no damaged one opens", () => {
     /^file:\/\/\/k\.html#\/en\/p\.html#share=[^#]+$/);
 });
 
-test("each of the engine's notes on Kafka links to an example in Kafka mode", () => {
+test("each of the engine's notes on the controller links to an example in Kafka mode", () => {
   const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
   const ids = read("engine/internal/view/kafkanote/messages.go").match(/(?<=message\{")[^"]+/g);
   assert.deepEqual(Object.keys(NOTE_EXAMPLES).sort(), ids.sort());

@@ -1,6 +1,8 @@
 // What Kafka would have done differently. A note stays from its step until the next note, or until
-// the reader closes it: one press may play several steps, and the outcome may come later.
+// the reader closes it: one press may play several steps, and the outcome may come later. A note on
+// an edited frame also ends with the next frame, of which it may not be true.
 
+import { nameOfStep } from "../base/control-table.js";
 import { h } from "../base/dom.js";
 import { tool } from "./transport.js";
 
@@ -23,15 +25,17 @@ export const playgroundPage = { url: "" };
 
 /**
  * @param {Player} player
- * @param {Set<string>} closedNotes the ids of those that the reader has closed
+ * @param {Set<string>} closedNotes those that the reader has closed, by id and command
  */
 export function kafkaNotesView({ t, recording, step, surfaces }, closedNotes) {
-  const noted = recording?.steps.filter((each, i) => each.kafkaNotes && i <= step).at(-1);
-  const notes = noted?.kafkaNotes?.filter(({ id }) => !closedNotes.has(id)) ?? [];
+  const noted = recording?.steps.findLast((each, i) =>
+    i <= step && (each.kafkaNotes || nameOfStep(each.command) === "request"));
+  const keyOf = (/** @type {string} */ id) => `${id} ${noted?.command}`;
+  const notes = noted?.kafkaNotes?.filter(({ id }) => !closedNotes.has(keyOf(id))) ?? [];
   if (!noted || !notes[0]) return null;
 
   function close() {
-    for (const { id } of notes) closedNotes.add(id);
+    for (const { id } of notes) closedNotes.add(keyOf(id));
     const scrubber = surfaces.kafkaNotes.element?.parentElement?.querySelector(".scrubber");
     scrubber?.querySelector("input")?.focus(); // the button is about to go
     surfaces.kafkaNotes.draw();
