@@ -25,6 +25,7 @@ type Frame struct {
 	partition       *meta.Partition // of its first batch
 	isTransactional bool
 	batches         []sim.Outgoing // its own, and those that edits have made of them
+	layout          *layout.Walk   // nil until it is needed
 }
 
 // LastFrame returns the last frame that a producer has made, or nil. An edited copy does not count.
@@ -36,11 +37,13 @@ func (c *Producer) KeepFrame(frame []byte, headerVersion int16) {
 		partition: c.cluster.Leader().Partition}
 }
 
-// Layout returns the frame's fields.
+// Layout returns the frame's fields. The caller must not change them.
 func (f *Frame) Layout() *layout.Walk {
-	w := &layout.Walk{Bytes: f.Bytes}
-	w.Frame(f.HeaderVersion)
-	return w
+	if f.layout == nil {
+		f.layout = &layout.Walk{Bytes: f.Bytes}
+		f.layout.Frame(f.HeaderVersion)
+	}
+	return f.layout
 }
 
 // EditedFrame is a copy of a Frame with edits, which SendEdited sends.

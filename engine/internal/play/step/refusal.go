@@ -21,7 +21,6 @@ type refusals struct {
 	frame   *EditedFrame
 
 	hasReportedEntries bool
-	original           *layout.Walk // nil until the first report
 }
 
 // errNoByte is for a connection on which nothing arrives. To the reader, that is only io.EOF.
@@ -81,10 +80,7 @@ func isInLog(b *sim.Batch) bool {
 
 // report emits a refusal, with the name of the field at its position.
 func (r *refusals) report(e event.FrameRefused) {
-	if r.original == nil {
-		r.original = r.frame.original.Layout()
-	}
-	e.Field = r.original.FieldAt(e.Pos)
+	e.Field = r.frame.original.Layout().FieldAt(e.Pos)
 	r.request.Node.Emit(e)
 }
 
