@@ -73,7 +73,7 @@ func TestARefusalSaysWhereAndWhy(t *testing.T) {
 		{dropped, "--set 35=00", "byte 35 (topics): it reads topics there, and finds no valid length"},
 		{dropped, "--set 35=10", "byte 35 (topics): it reads 15 as the number of topics, and the rest"},
 		{dropped, "--set 52=20", "byte 52 (partitions): it reads 31 as the number of partitions"},
-		{dropped, "--set 3=7f", "byte 131 (tags): the frame ends before it has read tags"},
+		{dropped, "--set 3=7f", "byte 131 (tags): size ends the frame there, and tags is not complete"},
 		{dropped, "--set 3=82 --insert 132=0000", "byte 132 (the frame's end): the request that it " +
 			"reads ends there, with 2 bytes of the frame left over"},
 

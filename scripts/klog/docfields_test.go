@@ -16,6 +16,8 @@ const (
 		`replicate\nfetch 0\nconsumer ann --group cooks\nrebalance\npoll\n' | ` +
 		`klog play - --format json --story --goal 'expect log-end=99'`
 	kafkaModeFields = `printf 'config mode=kafka\nsend tea\nwait 1s\n' | klog play - --format json`
+	takeoverFields  = `printf 'demo dedup\nshow frame\nrequest --set 0=7f\n' | ` +
+		`klog play - --format json`
 
 	auditFields   = "echo acks=1 | klog audit - --faults 1 --remedies --format json"
 	verdictFields = "klog workshop produce | klog workshop produce - --format json"
@@ -32,7 +34,7 @@ func TestTheJSONHasEachFieldThatTheManualLists(t *testing.T) {
 			[]string{"klog dedup-demo --format json --story"}},
 		{"json.md", "## The result of a scenario", "field", "", []string{stepModeFields}},
 		{"json.md", "### Steps", "field of a step", "steps",
-			[]string{stepModeFields, kafkaModeFields}},
+			[]string{stepModeFields, kafkaModeFields, takeoverFields}},
 		{"json.md", "## The story", "field of `story`", "story", []string{stepModeFields}},
 		{"json.md", "### Events", "field of an event", "story steps", []string{stepModeFields}},
 		{"audit.md", "## JSON", "field", "", []string{auditFields}},

@@ -72,7 +72,8 @@ func prompt(s *scenario.Session, out, stderr io.Writer, monitor *playMonitor) er
 		case "exit", "quit":
 			return nil
 		case "help", "?":
-			if text = s.Help(rest); text == s.Help("") {
+			topic, _, _ := strings.Cut(rest, " ") // as in "help show frame"
+			if text = s.Help(topic); text == s.Help("") {
 				text += promptHelp
 			}
 		case "reset":
@@ -97,6 +98,11 @@ func prompt(s *scenario.Session, out, stderr io.Writer, monitor *playMonitor) er
 			_, ended := s.Run("") // not if a limit has refused the line before it ran
 			if err = errors.New(bad.Message); ended != nil {
 				return err
+			}
+			if script == "" { // so that config or demo can still be the first command
+				s.Reset()
+			} else if strings.EqualFold(word, "demo") && bad.Column == 1 {
+				err = errors.New(bad.Message + "; type reset to start again")
 			}
 		}
 		if err != nil {

@@ -79,6 +79,19 @@ func TestThePromptCompletesRecallsAndHelps(t *testing.T) {
 	}
 }
 
+func TestADemoCanFollowARefusedCommandAtThePrompt(t *testing.T) {
+	cmd, person := startPrompt(t)
+	press(t, person, "request\r", "there is no frame yet", "> ")
+	press(t, person, "demo dedup --until ga\t\r", "continues with id 1000", "> ")
+	press(t, person, "demo produce\r", "type reset to start again", "> ")
+	press(t, person, "help show frame\r", "transactions|frame [OFFSET]", "> ")
+	press(t, person, "request --set 0=7f\r", "closes the connection", "> ")
+	press(t, person, "exit\r")
+	if err := cmd.Wait(); err != nil {
+		t.Fatal(err)
+	}
+}
+
 func TestResetWithAGroupAtThePromptKeepsTheSession(t *testing.T) {
 	saved := filepath.Join(t.TempDir(), "saved.klog")
 	cmd, person := startPrompt(t)

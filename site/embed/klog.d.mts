@@ -868,6 +868,8 @@ export interface StoryTables {
     abandoned?: boolean;
     /** True if the application has sent it although the log already had the same record. */
     sentAgain?: boolean;
+    /** If the command `demo` has sent it: the number of its batch, as in `resend N`. */
+    demoBatch?: number;
   };
   /** A record stored at an offset of one replica. `batch` is null once it has left the file. */
   copies: {

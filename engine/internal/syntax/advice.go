@@ -62,6 +62,11 @@ var meantKafkaLines = map[string]string{
 var (
 	useNoBroker = message{": name the broker, as in {0} B, or write {0} alone for the leader of {1}",
 		" ให้ระบุชื่อ broker เช่น {0} B หรือเขียนแค่ {0} ถ้าหมายถึง leader ของ {1}"}
+	useBatchNumber = message{": use a batch's number, as in resend 3, and not its sequence numbers",
+		" ให้ใช้เลขของ batch เช่น resend 3 ไม่ใช่เลข seq"}
+	useEdits = message{": give each edit its option, and write its bytes without spaces, " +
+		"as in --set 125=73 --set 75=dcb86ecc",
+		" ให้ใส่ option หน้าทุกจุดที่แก้ และเขียน byte ติดกัน เช่น --set 125=73 --set 75=dcb86ecc"}
 	useRange = message{": use = with a value or a range, as in lag=0..5",
 		" ให้ใช้ = ตามด้วยค่าหรือช่วง เช่น lag=0..5"}
 )
@@ -88,6 +93,12 @@ func (p *Parser) advise(c *Command, w word, isOption bool, err *Error) *Error {
 		advice = p.say(useNoBroker, c.name, event.FirstTopic+"-0")
 	case c.name == "topic" && c.Get("NAME").Text == "create" && len(w) == 1:
 		advice = p.say(didYouMean, "topic "+Brief(literal.Quote(w.data())))
+	case c.name == "demo" && isSectionOf(c.Get("NAME").Text, typed):
+		advice = p.say(didYouMean, untilOption.name+" "+typed)
+	case c.name == "request" && !isOption:
+		advice = p.say(useEdits)
+	case c.name == "resend" && !isOption && strings.Contains(typed, ".."):
+		advice = p.say(useBatchNumber)
 	case c.name == "expect" && strings.ContainsAny(typed, "<>"):
 		advice = p.say(useRange)
 	}

@@ -59,6 +59,11 @@ func addsSection(name string) bool {
 	})
 }
 
+func isSectionOf(name, word string) bool {
+	d, _ := demo.SpecOf(name)
+	return slices.Contains(d.Sections, word)
+}
+
 func flagOption(f demo.Flag) param {
 	p := param{name: "--" + f.Name, kind: kindInt, hint: "N", min: f.Min, max: f.Max}
 	if f.Acks {

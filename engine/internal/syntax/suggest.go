@@ -170,11 +170,8 @@ func (p *Parser) unknownOption(c *Command, w word) *Error {
 	if c.name == "demo" && addsSection(option.Fold(w.text())) {
 		return p.fail(w.column(), errAlwaysRuns, option.Fold(w.text()))
 	}
-	for i := range specs {
-		if s := specs[i].in(p.mode); p.mode.has(s.mode) &&
-			findParam(s.options, option.Fold(w.text())) != nil {
-			return p.fail(w.column(), errOtherOption, option.Fold(w.text()), c.name, s.synopsis())
-		}
+	if s := p.ownerOf(option.Fold(w.text())); s != nil {
+		return p.fail(w.column(), errOtherOption, option.Fold(w.text()), c.name, s.synopsis())
 	}
 	err := p.unknown(nil, w, errOption, names(c.in(p.mode).options))
 	if c.records {
@@ -183,4 +180,17 @@ func (p *Parser) unknownOption(c *Command, w word) *Error {
 		err.Message += p.say(useOneOf, p.synopsis(c))
 	}
 	return err
+}
+
+// ownerOf returns the first of the mode's commands that has an option, or nil. It is demo only if
+// no other has it, because demo borrows --acks and --seq.
+func (p *Parser) ownerOf(name string) (owner *spec) {
+	for i := range specs {
+		s := specs[i].in(p.mode)
+		hasIt := p.mode.has(s.mode) && findParam(s.options, name) != nil
+		if hasIt && (owner == nil || owner.name == "demo") {
+			owner = s
+		}
+	}
+	return owner
 }

@@ -162,12 +162,14 @@ test("in step mode a reader causes faults, edits, stops a run and shares @ci", a
   });
 
   await test.step("the picture shows what has become of an edited frame", async () => {
-    for (const [edit, shown] of [["3=81", "bytes missing"], ["0=7f", "connection closed"],
+    for (const [edit, shown] of [["3=81", "bytes missing"], ["0=7f", "disconnects"],
       ["125=73", "corrupt"]]) {
       await play.script.fill(`send tea --drop request\nrequest --set ${edit}\n`);
       await expect(play.element.locator("[part=picture]")).toContainText(shown);
     }
     await expect(play.toggle("idempotent")).toBeEnabled();
+    await play.script.fill("send tea --drop request\nshow frame\n");
+    await expect(play.element.locator("[part=script]")).toContainText(/75 +crc +c5 b8 d6 06/);
   });
 
   await test.step("a note on Kafka stays only with the frame that it is about", async () => {

@@ -236,7 +236,8 @@ export class Panels {
     const classes = setup || commands ? "card script has-rules" : "card script";
     return card({ title: h("label", { for: "script" }, t("play.script")), tools,
       props: { part: "script", class: classes } },
-    above, editor, below, !goal && this.parts.savedScripts.othersView(session));
+    above, editor, below, this.#transcript.frameView(),
+    !goal && this.parts.savedScripts.othersView(session));
   }
 
   shareButton() {

@@ -187,6 +187,18 @@ export class Transcript {
   }
 
   /**
+   * What the script's last `show frame` has printed. No picture shows it, and the reader needs its
+   * positions in order to write a `request`.
+   */
+  frameView() {
+    const { t, session } = this.#parts;
+    const step = session.shown?.steps.findLast(({ command }) => command === "show frame");
+    return step && h("div", { class: "shown-frame" },
+      scroller(t("play.transcript"), h("pre", { translate: "no" },
+        step.text.slice(0, MAX_PRINTED))));
+  }
+
+  /**
    * What the script has printed up to the playhead.
    * @param {boolean} isFolded
    */

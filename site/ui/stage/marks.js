@@ -92,7 +92,7 @@ export function tintOf(recording, record = "") {
     for (const { table, id, set } of changes) {
       if (table === "batches" && set) known.batches++;
       if (table !== "records" || set?.name === undefined || set.marker) continue;
-      const name = recording.isDemo ? known.batches : set.key ?? set.value;
+      const name = recording.isDemo ? known.batches : set.demoBatch ?? set.key ?? set.value;
       if (!order.has(name)) order.set(name, order.size);
       byRecord.set(id, `tint-${Number(order.get(name)) % TINTS}`);
     }

@@ -133,7 +133,8 @@ function demoBatchName(state, records) {
 function about(t, { state, recording }, key, colour, records, countKey = "stage.status.several") {
   const n = records.length;
   if (n === 0) return null;
-  if (recording.isDemo) {
+  const demoBatches = new Set(records.map((id) => state.records.get(id)?.demoBatch));
+  if (recording.isDemo || demoBatches.size === 1 && !demoBatches.has(undefined)) {
     const text = t(key, { records: demoBatchName(state, records) });
     return { ...strong(text, colour), short: t(key).trim() };
   }

@@ -23,7 +23,7 @@ var (
 	bytesBehindFrame = message{"bytes-behind-frame",
 		"Kafka would go on to read the {0:byte} behind this frame, and handle any request there too. " +
 			"Here the broker reads one frame for each request command.",
-		"ถ้าเป็น Kafka จะอ่านอีก {0} byte ที่ตามหลัง frame นี้ต่อ และถ้าเป็น request ก็จะทำงานให้ด้วย " +
+		"ถ้าเป็น Kafka จะอ่านอีก {0} byte ที่ตามหลัง frame นี้ต่อ และถ้าเป็น request ก็จะประมวลผลด้วย " +
 			"แต่ที่นี่ broker อ่านแค่ frame เดียวต่อคำสั่ง request หนึ่งครั้ง"}
 	partitionTwice = message{"partition-twice",
 		"Kafka does not refuse a request for naming a partition twice. It appends at most one of " +

@@ -37,15 +37,15 @@ var ofFrames = []reason{
 		"api_version เป็น {1} แต่ broker ตัวนี้อ่านได้แค่ version {2}"}},
 	{msg: wire.ErrInvalidData.Msg, field: "body", text: message{
 		"the request that it reads ends there, with {1:byte} of the frame left over",
-		"request ที่อ่านได้จบตรงนั้น โดยที่ frame ยังเหลืออีก {1} byte"}},
+		"อ่าน request จบแล้ว แต่ frame ยังเหลืออีก {1} byte"}},
 	{msg: wire.ErrUnexpectedEOF.Msg, field: "topic_data", text: tooManyElements},
 	{msg: wire.ErrUnexpectedEOF.Msg, field: "partition_data", text: tooManyElements},
 	{msg: wire.ErrUnexpectedEOF.Msg, text: message{
 		"it needs {1:byte} for {0}, and the frame has {2} left",
 		"ต้องอ่าน {0} ยาว {1} byte แต่ frame เหลือแค่ {2}"}},
 	{msg: wire.ErrUnexpectedEOF.Msg, text: message{
-		"the frame ends before it has read {0}",
-		"frame จบลงก่อนจะอ่าน {0} ได้ครบ"}},
+		"size ends the frame there, and {0} is not complete",
+		"size บอกว่า frame จบตรงนั้น ทั้งที่ยังอ่าน {0} ไม่ครบ"}},
 	{msg: wire.ErrInvalidData.Msg, text: message{
 		"it reads {0} there, and finds no valid length",
 		"ตรงนั้นต้องเป็นความยาวของ {0} แต่ค่าที่อ่านได้ใช้ไม่ได้"}},
@@ -53,7 +53,7 @@ var ofFrames = []reason{
 
 var tooManyElements = message{
 	"it reads {1} as the number of {0}, and the rest of the frame has room for {2}",
-	"อ่านจำนวน {0} ได้ {1} แต่ส่วนที่เหลือของ frame ใส่ได้แค่ {2}"}
+	"อ่านจำนวน {0} ได้ {1} แต่ส่วนที่เหลือของ frame ใส่ได้แค่ {2} รายการ"}
 
 // ofRequests has what is wrong around a batch.
 var ofRequests = []reason{

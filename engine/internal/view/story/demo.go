@@ -17,7 +17,7 @@ type BatchName struct {
 	InSentence narration.Message
 	InPicture  narration.Message // on its messages, and on each of its cells
 
-	isNumbered bool // a batch without sequence numbers is called by the number that resend takes
+	isTakenOver bool // so a batch without sequence numbers is called by the number that resend takes
 }
 
 // demoBatch is a BatchName in the story's language, for one batch.
@@ -33,7 +33,7 @@ func (s *Story) NameBatches(name BatchName) { s.namer.given = &name }
 // BeginDemo comes before the events of a demo that a scenario takes over. The Story may be nil.
 func (s *Story) BeginDemo() {
 	if s != nil {
-		s.NameBatches(BatchName{isNumbered: true})
+		s.NameBatches(BatchName{isTakenOver: true})
 	}
 }
 
@@ -69,7 +69,7 @@ func (n *recordNamer) nameAsGiven(r *record) {
 	}
 	name := n.words.Format(n.given.InSentence)
 	label := n.words.Format(n.given.InPicture)
-	if n.given.isNumbered && own == "" {
+	if n.given.isTakenOver && own == "" {
 		name = "batch " + itoa(int64(r.Batch.Send))
 		label = name
 	}

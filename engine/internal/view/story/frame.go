@@ -55,7 +55,7 @@ func (n *producerNarrator) refusedFrame(broker *actor, r event.FrameRefused) {
 		n.records.leaveUnwritten(e, e.records, n.words.say("{0} refused it", "{0} ปฏิเสธ", broker.title))
 	}
 	if r.Outcome == event.FrameClosed || request.wantsNoAck {
-		e.label = n.words.say("connection closed", "ปิด connection")
+		e.label = n.words.say("disconnects", "ปิด connection")
 		e.text = n.words.say(
 			"{0} stops at {1}, and closes the connection: {2}.",
 			"{0} หยุดอ่านที่ {1} และปิด connection เพราะ{2}",
@@ -77,8 +77,8 @@ func (n *producerNarrator) awaitsBytes(request *entry, why string) {
 	e.weight = surprise
 	e.text = n.words.say(
 		"{0} waits for bytes that never come: {1}.",
-		"{0} รอ byte ที่ไม่มีวันมา เพราะ{1}",
-		e.from.title, n.words.Clause(why))
+		"{0} รอ byte ที่เหลือ แต่ไม่มีส่งมาอีก: {1}",
+		e.from.title, why)
 	n.waiting.addUnfinished(e, request)
 }
 

@@ -164,6 +164,9 @@ func (rr *recordRows) addBatch(e *entry, b *model.Batch, by *actor) {
 		} else if rr.noteSend(r, by) {
 			fields = append(fields, "sentAgain", true)
 		}
+		if r.demo != nil && rr.namer.given.isTakenOver {
+			fields = append(fields, "demoBatch", b.Send)
+		}
 		rr.tables.add(e, r.row(), fields...)
 		rr.byBatch[b] = append(rr.byBatch[b], r)
 	}

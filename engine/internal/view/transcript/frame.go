@@ -34,7 +34,7 @@ var (
 	refusesAt = message{"{0} at {1}: {2}", "{0} ที่ {1}: {2}"}
 	closesAt  = message{"closes the connection at {0}: {1}", "ปิด connection ที่ {0}: {1}"}
 	awaitsAt  = message{"waits for bytes that never come, after reading {0}: {1}",
-		"รอ byte ที่ไม่มีวันมา หลังอ่าน {0}: {1}"}
+		"อ่าน {0} แล้วรอ byte ที่เหลือ แต่ไม่มีส่งมาอีก: {1}"}
 
 	findsNoPartition = message{"finds no partition in the request, and writes nothing",
 		"ไม่พบ partition ใน request จึงไม่เขียนอะไร"}
@@ -42,7 +42,7 @@ var (
 	ackClosed        = message{"none: the connection is closed", "ไม่ได้รับ ack เพราะ connection ถูกปิด"}
 	ackClosedUnasked = message{
 		"none: with acks=0, a broker reports an error by closing the connection",
-		"ไม่มี เมื่อใช้ acks=0 broker จะแจ้ง error ด้วยการปิด connection"}
+		"ไม่ได้รับ ack เพราะเมื่อใช้ acks=0 broker จะแจ้ง error ด้วยการปิด connection"}
 	ackOfEdited = message{"(the edited frame) {0}", "(frame ที่แก้) {0}"}
 )
 
