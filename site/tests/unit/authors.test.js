@@ -124,5 +124,5 @@ ciTest("the lessons in the guides pass kaen-log check, pasted into Markdown and 
     return pages;
   });
   const { stdout, stderr } = runCommand(["check", ...files]);
-  assert.equal(stdout + stderr, "checked 24 playgrounds: 0 errors, 0 warnings\n");
+  assert.equal(stdout + stderr, "checked 28 playgrounds: 0 errors, 0 warnings\n");
 });
