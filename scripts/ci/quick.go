@@ -126,7 +126,7 @@ func (p quickPlan) runBrowserTests(s *session) error {
 // listPackages describes the Go packages that build on this machine.
 func (s *session) listPackages() ([]goPackage, error) {
 	list, err := s.ask(onGoCode("go", "list", "-e",
-		"-json=ImportPath,Deps,TestGoFiles,XTestGoFiles,TestImports,XTestImports"))
+		"-json=ImportPath,Imports,TestGoFiles,XTestGoFiles,TestImports,XTestImports"))
 	if err != nil {
 		return nil, err
 	}
@@ -139,5 +139,6 @@ func (s *session) listPackages() ([]goPackage, error) {
 		}
 		packages = append(packages, p)
 	}
+	setDeps(packages)
 	return packages, nil
 }

@@ -78,16 +78,18 @@ func TestQuickChoosesTheTestsNearAnEdit(t *testing.T) {
 	}
 }
 
-func TestAnEditOfTheStoryRunsTheTestsInPlayRun(t *testing.T) {
+func TestAnEditOfTheStoryOrOfStepModeRunsTheTestsInPlayRun(t *testing.T) {
 	testtier.Require(t, testtier.CI)
 	s := &session{ctx: t.Context(), root: "../.."}
 	packages, err := s.listPackages()
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan, err := planQuick([]string{"engine/internal/view/story/story.go"}, packages, os.DirFS(s.root))
-	if err != nil || !slices.Contains(plan.packages, "kaenlog/engine/internal/play/run") {
-		t.Errorf("got %+v, %v", plan, err)
+	for _, file := range []string{"view/story/story.go", "play/step/edited.go"} {
+		plan, err := planQuick([]string{"engine/internal/" + file}, packages, os.DirFS(s.root))
+		if err != nil || !slices.Contains(plan.packages, "kaenlog/engine/internal/play/run") {
+			t.Errorf("%s: got %+v, %v", file, plan, err)
+		}
 	}
 }
 

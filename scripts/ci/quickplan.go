@@ -12,12 +12,43 @@ import (
 // goPackage is what go list reports about a package.
 type goPackage struct {
 	ImportPath                string
-	Deps                      []string // all that it imports, directly or not
+	Imports                   []string
+	Deps                      []string // all that it imports, directly or not: see setDeps
 	TestGoFiles, XTestGoFiles []string
 	TestImports, XTestImports []string
 }
 
 func (p goPackage) hasTests() bool { return len(p.TestGoFiles)+len(p.XTestGoFiles) > 0 }
+
+// A script can run a demo, so the scenario language imports these, and through them the simulator.
+// The demos' tests do not stand in for those of the language and its runner.
+var demoPackages = []string{
+	modulePrefix + "engine/demo",
+	modulePrefix + "engine/internal/play/takeover",
+}
+
+// setDeps derives each package's Deps from the Imports, without the imports of demoPackages by the
+// engine's internal packages.
+func setDeps(packages []goPackage) {
+	imports := map[string][]string{}
+	for _, p := range packages {
+		isInternal := strings.HasPrefix(p.ImportPath, modulePrefix+"engine/internal/")
+		imports[p.ImportPath] = slices.DeleteFunc(slices.Clone(p.Imports), func(imported string) bool {
+			return isInternal && slices.Contains(demoPackages, imported)
+		})
+	}
+	for i := range packages {
+		deps := slices.Clone(imports[packages[i].ImportPath])
+		for next := 0; next < len(deps); next++ {
+			for _, imported := range imports[deps[next]] {
+				if !slices.Contains(deps, imported) {
+					deps = append(deps, imported)
+				}
+			}
+		}
+		packages[i].Deps = deps
+	}
+}
 
 // planQuick chooses the tests for the edited files. Their paths are relative to repo.
 func planQuick(files []string, packages []goPackage, repo fs.FS) (quickPlan, error) {

@@ -126,6 +126,12 @@ ciTest("the READMEs' steps fill in a quote, and copy the script that they load",
   }
 });
 
+ciTest("the guide's quote continues a demo", () => {
+  write("continued.md", exampleIn(AUTHORS, "> demo dedup"));
+  shell("npx --no-install kaen-log check --update continued.md");
+  assert.match(read("continued.md"), /^> resend 3\n.*\n.*DUPLICATE: the window has seq 4\.\.5/m);
+});
+
 ciTest("the guide's transcript passes the check", () => {
   write("lesson.klog", "send tea\n");
   write("lesson.html", exampleIn(AUTHORS, 'expected="lesson.txt"'));

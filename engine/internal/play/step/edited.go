@@ -104,6 +104,6 @@ func (c *Producer) batchOf(f *Frame, p *meta.Partition, records batch.Batch) sim
 	}
 	c.cluster.Spend(newBatchOperationsPerByte * int64(len(records)))
 	b, _ := c.adopt(p, slices.Clone(records), event.BatchCreated{})
-	f.batches = append(slices.Clip(f.batches), b)
+	f.batches = append(f.batches, b)
 	return b
 }

@@ -56,7 +56,7 @@ func (c *Producer) produce(batches []sim.Outgoing, acks int16, from *Transactor,
 	p.Faults = faults
 	c.cluster.lastFrame = &Frame{Bytes: p.Frame, HeaderVersion: headerVersion, From: c.Name,
 		Request: p.Request, partition: batches[0].Partition, isTransactional: from != nil,
-		batches: batches}
+		batches: slices.Clip(batches)}
 	if from != nil && from.Version == txn.V1 {
 		p.Version = lastProduceOfV1
 	}
