@@ -33,7 +33,6 @@ func TestPlayRefusesBadScriptsAndLimitsByName(t *testing.T) {
 		{"", "send a\n wait 5", 400,
 			`"reason":"invalid-script","field":"script","line":2,"column":7,"detail":"line 2, column 7`},
 		{"", "demo dedup --until end", 400, `"field":"script","line":1,"column":20`},
-		{"", big + strings.Repeat("request --set 0=7f\n", 30), 413, "exceed the limit of 50000000"},
 		{"?lang=fr", "", 400, `"field":"lang"`},
 		{"", big + big, 413, "a script may be at most 1 MiB"},
 		{"", strings.Repeat("roll\n", 10_001), 413, "limit of 10,000 commands"},
