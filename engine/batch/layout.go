@@ -50,10 +50,14 @@ const (
 
 // Positions that other packages name in their errors, or sum from.
 const (
-	PosBaseOffset   = posBaseOffset
-	PosLength       = posLength
-	PosAttributes   = posAttributes
-	PosBaseSequence = posBaseSequence
+	PosBaseOffset    = posBaseOffset
+	PosLength        = posLength
+	PosMagic         = posMagic
+	PosAttributes    = posAttributes
+	PosBaseTimestamp = posBaseTimestamp
+	PosProducerEpoch = posProducerEpoch
+	PosBaseSequence  = posBaseSequence
+	PosCount         = posCount
 )
 
 // The bits of the attributes.

@@ -34,6 +34,7 @@ func init() {
 	})
 }
 
+// dedupLog is the log that the dedup demo's idempotent producer writes.
 var dedupLog = log{dir: "idem", isIdempotent: true}
 
 // dedup is the state of chapter 7's demo: one producer on one partition.

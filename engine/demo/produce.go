@@ -32,6 +32,7 @@ func init() {
 	})
 }
 
+// produceLog is the produce demo's log: in the demo's root, and without a producer id.
 var produceLog = log{}
 
 // produceDemo is chapter 3. It follows a Produce request from its frame to its response.

@@ -95,9 +95,11 @@ func SwitchesOn(lines []syntax.Line) (names []string) {
 // LockedSwitches returns the names of those that cannot move in a script that begins with demo,
 // because they would need a line before it.
 func LockedSwitches(lines []syntax.Line) (names []string) {
-	_, hasDemo := demoOf(lines)
-	for i := 0; hasDemo && i < len(switches); i++ {
-		if c := &switches[i]; c.setting != nil || c.option.comesFirst {
+	if _, hasDemo := demoOf(lines); !hasDemo {
+		return nil
+	}
+	for _, c := range switches {
+		if c.setting != nil || c.option.comesFirst {
 			names = append(names, c.name)
 		}
 	}

@@ -1,7 +1,6 @@
 package run
 
 import (
-	"kaenlog/engine/internal/play/takeover"
 	"kaenlog/engine/internal/view/transcript"
 )
 
@@ -30,12 +29,12 @@ func (s *stepMode) takeOver(c *command) *Error {
 	}
 	s.cluster.Pause()
 	s.story.EndDemo(s.demo.Demo, s.demo.Section)
-	s.out.TookOver(s.summaryOf(s.demo))
+	s.out.TookOver(s.demoSummary())
 	return nil
 }
 
-func (s *stepMode) summaryOf(plan takeover.Plan) transcript.Demo {
-	summary := transcript.Demo{Name: plan.Demo, Section: plan.Section}
+func (s *stepMode) demoSummary() transcript.Demo {
+	summary := transcript.Demo{Name: s.demo.Demo, Section: s.demo.Section}
 	for _, send := range s.step.Sends() {
 		summary.Acks = append(summary.Acks, send.Acks)
 	}

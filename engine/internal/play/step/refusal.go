@@ -126,24 +126,17 @@ func (at places) of(why *kerr.Error) int {
 	case kerr.InvalidTxnState:
 		return at.batch + batch.PosAttributes
 	case kerr.InvalidTimestamp:
-		return at.batch + posBaseTimestamp
+		return at.batch + batch.PosBaseTimestamp
 	case kerr.InvalidProducerEpoch:
-		return at.batch + posProducerEpoch
+		return at.batch + batch.PosProducerEpoch
 	}
 	switch {
 	case errors.Is(why, request.ErrTwice):
 		return at.index
 	case why.Field == "recordsCount": // the log notices a wrong count only at the batch's end
-		return at.batch + posRecordsCount
+		return at.batch + batch.PosCount
 	case why.Pos == kerr.NoPos, why.Field == "records":
 		return at.records
 	}
 	return at.batch + int(why.Pos)
 }
-
-// The positions in a batch of the fields for which package batch exports none.
-const (
-	posBaseTimestamp = batch.PosAttributes + 6
-	posProducerEpoch = batch.PosBaseSequence - 2
-	posRecordsCount  = batch.PosBaseSequence + 4
-)

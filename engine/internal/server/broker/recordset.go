@@ -58,7 +58,7 @@ func OneBatch(records []byte) (first []byte, err error) {
 //
 // Source: ByteBufferLogInputStream.nextBatchSize, 4.1.0.
 func firstBatchSize(data []byte) (int, error) {
-	const minLength, posMagic = 14, 16 // in any format
+	const minLength = 14 // in any format
 	b := batch.Batch(data)
 	switch {
 	case len(b) < batch.LengthPrefix:
@@ -66,8 +66,8 @@ func firstBatchSize(data []byte) (int, error) {
 	case b.Length() < minLength:
 		return 0, batch.ErrCorrupt.At(batch.PosLength, "length", strconv.Itoa(int(b.Length())),
 			"at least "+strconv.Itoa(batch.MinLength))
-	case len(b) > posMagic && uint8(b.Magic()) > batch.Magic:
-		return 0, batch.ErrCorrupt.At(posMagic, "magic", strconv.Itoa(int(b.Magic())),
+	case len(b) > batch.PosMagic && uint8(b.Magic()) > batch.Magic:
+		return 0, batch.ErrCorrupt.At(batch.PosMagic, "magic", strconv.Itoa(int(b.Magic())),
 			strconv.Itoa(batch.Magic))
 	case b.Size() > int64(len(b)):
 		return 0, nil
@@ -83,7 +83,10 @@ func (b *Broker) checkFirstBatches(req *request.Produce) {
 			refusal = cmp.Or(refusal, CheckFirstBatch(e.Records, req.TransactionalID))
 		}
 	}
-	for i := 0; refusal != nil && i < len(req.Entries); i++ {
+	if refusal == nil {
+		return
+	}
+	for i := range req.Entries {
 		e, err := &req.Entries[i], refusal
 		if _, own := firstBatchSize(e.Records); own != nil && refusal == errNotABatch {
 			err = own // which names the field
